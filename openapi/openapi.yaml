@@ -1078,6 +1078,8 @@ paths:
         - $ref: "#/components/parameters/note"
         - $ref: "#/components/parameters/emergency"
         - $ref: "#/components/parameters/confirm"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/If-Match"
         - $ref: "#/components/parameters/dryRun"
@@ -1104,7 +1106,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -5916,7 +5918,8 @@ paths:
         - $ref: "#/components/parameters/projectId"
         - $ref: "#/components/parameters/key"
         - $ref: "#/components/parameters/consumerId"
-        - $ref: "#/components/parameters/confirm-57170"
+        - $ref: "#/components/parameters/accept"
+        - $ref: "#/components/parameters/confirm-ac97a"
         - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/dryRun"
       responses:
@@ -6081,7 +6084,8 @@ paths:
       parameters:
         - $ref: "#/components/parameters/projectId"
         - $ref: "#/components/parameters/key"
-        - $ref: "#/components/parameters/confirm-57170"
+        - $ref: "#/components/parameters/accept"
+        - $ref: "#/components/parameters/confirm-ac97a"
         - $ref: "#/components/parameters/emergency"
         - name: keep
           required: false
@@ -8254,6 +8258,7 @@ paths:
       operationId: deleteProject
       parameters:
         - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/accept"
         - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/If-Match"
         - name: include
@@ -8288,7 +8293,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`version-conflict`: Version conflict. `project-has-environments`: Project has environments. `config-linked`: Config is linked. `too-many-requests`: Too many open change requests."
+          description: "`version-conflict`: Version conflict. `project-has-environments`: Project has environments. `config-linked`: Config is linked. `too-many-requests`: Too many open change requests. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -11080,7 +11085,7 @@ components:
         code:
           type: string
           example: secret-replaced
-          description: One of `config-emptied`, `config-shrunk`, `plain-password`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `placeholder-unresolved`, `cipher-unresolved`, `boolean-becomes-flag`, `flag-malformed`, `halted-change-repeated`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `key-in-use`, `not-checked`, `rotation-halted`, `restarts-stopped`, `expiry-ended`, `field-misspelled`, `spring-property-duplicated`. Later releases may add codes.
+          description: One of `config-emptied`, `config-shrunk`, `deletes-followed-config`, `plain-password`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `placeholder-unresolved`, `cipher-unresolved`, `boolean-becomes-flag`, `flag-malformed`, `halted-change-repeated`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `key-in-use`, `not-checked`, `rotation-halted`, `restarts-stopped`, `expiry-ended`, `field-misspelled`, `spring-property-duplicated`. Later releases may add codes.
         level:
           type: string
           enum:
@@ -23317,11 +23322,11 @@ components:
       description: If true, confirms a change that the size guard would otherwise reject as suspicious.
       schema:
         type: boolean
-    confirm-57170:
+    confirm-ac97a:
       name: confirm
       required: false
       in: query
-      description: If true, deletes the copy even if running instances use it.
+      description: If true, accepts the risk `deletes-followed-config`.
       schema:
         type: boolean
     consistency:

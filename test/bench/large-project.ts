@@ -61,7 +61,7 @@ export class LargeProject {
   }
 
   delete(): Promise<string> {
-    return this.request(this.#path, '', 'DELETE');
+    return this.request(`${this.#path}?accept=deletes-followed-config`, '', 'DELETE');
   }
 
   restore(): Promise<string> {

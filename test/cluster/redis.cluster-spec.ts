@@ -104,9 +104,10 @@ describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
       await redis.kill();
       const version = await overflowLog(admin, { projectId }, 'large', 1);
       await admin.do('PUT', `${configs}/changed`, { content: { at: 'second' }, expectedVersion: 1 });
-      for (const key of ['deleted', 'recreated']) await admin.do('DELETE', `${configs}/${key}`);
+      for (const key of ['deleted', 'recreated'])
+        await admin.do('DELETE', `${configs}/${key}?accept=deletes-followed-config`);
       for (const key of ['recreated', 'new']) await create(key);
-      await admin.do('DELETE', `/v1/projects/${deletedProject.projectId}`);
+      await admin.do('DELETE', `/v1/projects/${deletedProject.projectId}?accept=deletes-followed-config`);
 
       await lagging.start();
       await cluster.waitForConvergence();

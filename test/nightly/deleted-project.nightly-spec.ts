@@ -50,7 +50,7 @@ describe('a deleted project whose node is killed', () => {
     expect(await read()).toBe(401);
     await second.client.call('POST', `/v1/projects/${id}/restore`, {});
     expect(await read()).toBe(200);
-    await second.client.call('DELETE', `/v1/projects/${id}`);
+    await second.client.call('DELETE', `/v1/projects/${id}?accept=deletes-followed-config`);
     await second.node.kill();
 
     const { node, client } = await aNode(2 * dayMs);

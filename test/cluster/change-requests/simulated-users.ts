@@ -7,6 +7,9 @@ import { send } from '../clients/request';
 import type { ClusterNode } from '../processes/cluster-node';
 import type { ProtectionHistory } from './protection-checker';
 
+/** Every deletion has this risk while a node is down. */
+const accept = '?accept=deletes-followed-config';
+
 interface SimulatedUser {
   readonly userId: string;
   readonly token: string;
@@ -104,7 +107,10 @@ export class SimulatedUsers {
 
   async #openRequest(user: SimulatedUser): Promise<RequestVersion | undefined> {
     const item = await this.#anItem(user);
-    return item && this.#remember(await this.#send(user, 'POST', '/v1/requests', { title: 'one more', items: [item] }));
+    return (
+      item &&
+      this.#remember(await this.#send(user, 'POST', `/v1/requests${accept}`, { title: 'one more', items: [item] }))
+    );
   }
 
   /** Acts on a change request using a previously seen hash, which may be outdated. */
@@ -115,13 +121,14 @@ export class SimulatedUsers {
     const kind = this.random.next();
     if (kind < 0.2) {
       const item = await this.#anItem(user);
-      if (item) this.#remember(await this.#send(user, 'PUT', path, { title: 'edited', items: [item] }));
+      if (item) this.#remember(await this.#send(user, 'PUT', `${path}${accept}`, { title: 'edited', items: [item] }));
       return;
     }
     const decision = kind < 0.6 ? 'approve' : kind < 0.95 ? 'publish' : 'reject';
     // Publishing always uses a freshly read hash.
     const current = decision === 'publish' ? this.#remember(await this.#send(user, 'GET', path)) : requestVersion;
-    if (current) await this.#send(user, 'POST', `${path}/${decision}`, { hash: current.hash });
+    const action = decision === 'publish' ? `publish${accept}` : decision;
+    if (current) await this.#send(user, 'POST', `${path}/${action}`, { hash: current.hash });
   }
 
   async #tryDirectChange(user: SimulatedUser): Promise<void> {
@@ -131,9 +138,10 @@ export class SimulatedUsers {
     const configs = `/v1/projects/${this.project.projectId}/configs`;
     const emergency = this.random.happens(0.1) ? { emergency: 'Production is down.' } : {};
     const previousVersion = Number(expectedVersion) - 1;
-    if (this.random.happens(0.3)) await this.#send(user, 'POST', '/v1/changesets', { title: 'alone', items: [item] });
+    if (this.random.happens(0.3))
+      await this.#send(user, 'POST', `/v1/changesets${accept}`, { title: 'alone', items: [item] });
     else if (operation === 'create') await this.#send(user, 'POST', configs, { key, schemaId, content, ...emergency });
-    else if (operation === 'delete') await this.#send(user, 'DELETE', `${configs}/${String(key)}`);
+    else if (operation === 'delete') await this.#send(user, 'DELETE', `${configs}/${String(key)}${accept}`);
     else if (this.random.happens(0.5) && previousVersion > 0)
       await this.#send(user, 'POST', `${configs}/${String(key)}/rollback`, {
         targetVersion: previousVersion,

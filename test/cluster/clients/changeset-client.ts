@@ -146,7 +146,7 @@ export class ChangesetClient {
     for (const deadline = performance.now() + retryTimeoutMs; ; await wait(50 + this.random.below(100))) {
       const target = this.#target();
       const options = { body, headers, timeoutMs: this.#timeoutMs };
-      const reply = await this.admin.send(target.url, 'POST', '/v1/changesets', options);
+      const reply = await this.admin.send(target.url, 'POST', '/v1/changesets?accept=deletes-followed-config', options);
       mayBeApplied ||= isAmbiguous(reply);
       const isSettled = !isAmbiguous(reply) && !isRetryable(reply);
       if (isSettled || performance.now() > deadline) return { reply, target, mayBeApplied };

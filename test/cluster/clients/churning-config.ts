@@ -31,7 +31,7 @@ export class ChurningConfig {
       const body = { key: this.key, schemaId: this.project.schemaId, content: {} };
       this.version = Number((await this.admin.do('POST', configs, body))['version']);
       if (this.#isStopped) return;
-      await this.admin.do('DELETE', `${configs}/${this.key}`);
+      await this.admin.do('DELETE', `${configs}/${this.key}?accept=deletes-followed-config`);
       this.version += 1;
     }
   }

@@ -195,11 +195,11 @@ export class ConfigClient {
     const path = `${this.#configs}/${key}`;
     const kind = this.random.next();
     if (kind < 0.1) {
-      const queryString = isUnconditional ? '' : `?expectedVersion=${knownState.version}`;
+      const queryString = isUnconditional ? '' : `&expectedVersion=${knownState.version}`;
       return {
         action: { type: 'delete', expectedVersion },
         method: 'DELETE',
-        path: `${path}${queryString}`,
+        path: `${path}?accept=deletes-followed-config${queryString}`,
         headers,
         salt,
       };

@@ -60,7 +60,7 @@ const deleteAndUndo =
   async (project, app) => {
     const { version: expectedVersion } = await project.config(app);
     const items = [{ projectId: project.projectId, key: app, operation: 'delete', expectedVersion }];
-    await project.cluster.admin.do('POST', '/v1/changesets', { title: 'Drill', items });
+    await project.cluster.admin.do('POST', '/v1/changesets?accept=deletes-followed-config', { title: 'Drill', items });
     const change = await WatchedChange.latest(project);
     return change.expectWorseUntil(signal, () => change.undo());
   };

@@ -193,10 +193,11 @@ it('deletes a copy that is in use only after a confirmation', async () => {
   try {
     await rollouts.connect({ instance: 'shop-1', keys: 'limits' });
     expect((await inShop('delete', 'links/limits?dryRun=true').expect(200)).body).toMatchObject({ instances: 1 });
-    expectProblem(await inShop('delete', 'links/limits'), 409, 'config-in-use');
+    const refusal = expectProblem(await inShop('delete', 'links/limits'), 409, 'config-in-use');
+    expect(refusal).toMatchObject({ warnings: [{ code: 'deletes-followed-config', projectId: shop.id }] });
     expectProblem(await inPlatform('delete', `shares/limits/${shop.id}`), 409, 'config-in-use');
     expectProblem(await inPlatform('delete', 'configs/limits?dryRun=true'), 409, 'config-linked');
-    await inShop('delete', 'links/limits?confirm=true').expect(204);
+    await inShop('delete', 'links/limits?accept=deletes-followed-config').expect(204);
   } finally {
     await rollouts.close();
   }

@@ -86,7 +86,7 @@ describe('a named API key', () => {
     expectProblem(await world.asAdmin('delete', fixture.path('api-keys/default')), 400, 'validation-failed');
     const { body } = await world.asAdmin('post', fixture.path('api-key/regenerate?accept=key-in-use')).expect(200);
     expect([body.remainingKeys, await statusOfRead()]).toEqual([['orders'], 200]);
-    await world.asAdmin('delete', `/v1/projects/${fixture.project.id}`).expect(204);
+    await world.asAdmin('delete', `/v1/projects/${fixture.project.id}?accept=deletes-followed-config`).expect(204);
     await report().expect(401);
     await world.asAdmin('post', fixture.path('restore')).expect(200);
     expect(await statusOfRead()).toBe(200);

@@ -207,7 +207,7 @@ describe('GET /v1/projects/{id}/instances', () => {
         .asAdmin('post', fixture.path('configs/erased/erasures'))
         .send({ versions: [1] })
         .expect(200);
-      await world.asAdmin('delete', fixture.path('configs/deleted')).expect(204);
+      await world.asAdmin('delete', fixture.path('configs/deleted?accept=deletes-followed-config')).expect(204);
       await world.asAdmin('delete', fixture.path('secrets/db')).expect(204);
 
       const shownForReaderOf = async (key: string) =>

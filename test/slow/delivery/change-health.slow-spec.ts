@@ -196,7 +196,7 @@ it('rolls a window over under constant changes, with few log entries, and drops 
   expect(await suite.healthOf(first)).toMatchObject({ state: 'no-harm-seen' });
   expect(await suite.healthOf(last)).toMatchObject({ state: 'watching' });
 
-  await world.asAdmin('delete', `/v1/projects/${fixture.project.id}`).expect(204);
+  await world.asAdmin('delete', `/v1/projects/${fixture.project.id}?accept=deletes-followed-config`).expect(204);
   await suite.crash([reporter]);
   const { appliedIndex } = fixture;
   await suite.run(300, 'good', 20);
@@ -280,7 +280,10 @@ it('keeps the verdict on a deletion when older versions are pruned', async () =>
   await fixture.update('menu', 2);
   await suite.run(5, 'good');
   const reporter = await suite.connect({ instance: 'a' });
-  await world.asAdmin('delete', fixture.path('configs/menu')).set('If-Match', '*').expect(204);
+  await world
+    .asAdmin('delete', fixture.path('configs/menu?accept=deletes-followed-config'))
+    .set('If-Match', '*')
+    .expect(204);
   const deletion = await eventually(() => reporter.window?.change.index);
   await suite.run(610, 'good', 10);
   await eventually(() => reporter.window === null);

@@ -58,7 +58,7 @@ describe('during a rollout', () => {
   it('deleting the project halts it, so that a restore does not resume it', async () => {
     const { world, shop, menu, rollouts } = suite;
     const id = await suite.roll();
-    await world.asAdmin('delete', `/v1/projects/${shop.id}`).expect(204);
+    await world.asAdmin('delete', `/v1/projects/${shop.id}?accept=deletes-followed-config`).expect(204);
     await world.asAdmin('post', `/v1/projects/${shop.id}/restore`).expect(200);
     expect(await rollouts.get(id)).toMatchObject({ state: 'halted', reason: 'The project was deleted.' });
     await menu.patch(title('Lunch')).expect(201);
@@ -112,7 +112,7 @@ describe('safeguards', () => {
     await menu.waitForState(scheduled, 'failed');
     expect((await menu.request(scheduled)).events.at(-1).note).toMatch(/requires a rollout[^"]*$/);
     const { key } = await world.aConfig(shop, suite.anySchema);
-    await world.asAdmin('delete', `/v1/projects/${shop.id}/configs/${key}`).expect(204);
+    await world.asAdmin('delete', `/v1/projects/${shop.id}/configs/${key}?accept=deletes-followed-config`).expect(204);
 
     const id = await suite.roll();
     expectProblem(await rollouts.control(id, 'finish'), 409, 'stages-required');

@@ -13,7 +13,7 @@ beforeEach(async () => {
   // The link is a change too, which must not be a suspect.
   await suite.run(5, 'good');
 });
-afterEach(() => suite.world.asAdmin('delete', `/v1/projects/${consumer.id}`));
+afterEach(() => suite.world.asAdmin('delete', `/v1/projects/${consumer.id}?accept=deletes-followed-config`));
 
 const activityOf = async (caller: Session, query: string) =>
   (await suite.world.as(caller, 'get', `/v1/activity?${query}`).expect(200)).body.items;

@@ -135,7 +135,7 @@ describe('kill -9 at random moments under write load', () => {
     const originals = [await create(), await createDuplicate()];
     expect(originals.map(({ status }) => status)).toEqual([201, 409]);
     const durable = await client.call<{ items: { id: string; name: string }[] }>('GET', '/v1/projects?q=durable');
-    await client.call('DELETE', `/v1/projects/${durable.items[0]?.id}`);
+    await client.call('DELETE', `/v1/projects/${durable.items[0]?.id}?accept=deletes-followed-config`);
     signal(server.processId);
     await node.kill();
     await node.start();

@@ -37,7 +37,7 @@ export class HealthSuite {
       this.fixture.close();
       await this.crash([...this.#reporters]);
       // Its window would write to the log during later tests.
-      await this.world.asAdmin('delete', `/v1/projects/${this.fixture.project.id}`);
+      await this.world.asAdmin('delete', `/v1/projects/${this.fixture.project.id}?accept=deletes-followed-config`);
     });
   }
 

@@ -49,7 +49,7 @@ export class WatchFixture {
   }
 
   async remove(key: string): Promise<void> {
-    await this.world.asAdmin('delete', this.path(`configs/${key}`)).expect(204);
+    await this.world.asAdmin('delete', this.path(`configs/${key}?accept=deletes-followed-config`)).expect(204);
   }
 
   /** Regenerates the API key and resolves with the new one. */

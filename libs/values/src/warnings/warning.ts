@@ -4,6 +4,7 @@ import { shorten } from '../text/shorten';
 export const warningLevels = {
   'config-emptied': 'risk',
   'config-shrunk': 'risk',
+  'deletes-followed-config': 'risk',
   'plain-password': 'risk',
   'secret-replaced': 'risk',
   'secret-shared': 'risk',

@@ -153,7 +153,7 @@ class Story {
     var imported =
         configs.importConfigs(copyId, exported, null, null, null, null, null, null, null, null);
     System.out.println("imported " + imported.getChangesets().get(0).getItems().get(0).getKey());
-    configs.deleteConfig(copyId, "db", null, null, null, null, null, null, null);
+    configs.deleteConfig(copyId, "db", null, null, null, null, null, null, null, null, null);
     System.out.println("deleted");
   }
 

@@ -362,12 +362,18 @@ it('delete, apply --prune, promote and new-key report how many instances are aff
     });
     await cg('pull', 'configs', ...flags);
     rmSync(join(shell.folder, 'configs/mail.json'));
-    const pruned = await shell.cg('apply', 'configs', '--prune', ...flags);
-    expect(pruned).toMatchObject({
-      code: 0,
-      out: like(/^- mail/),
-      err: like(/^mail will be deleted from .*, but is delivered to 1 running instance/),
-    });
+    for (const service of services) service.get('mail');
+    services[0]?.get('web');
+    const refusal = { code: 2, err: like(/1 running instance of shop[^]*add --accept deletes-followed-config/) };
+    for (const deletion of [
+      ['apply', 'configs', '--prune', ...flags],
+      ['promote', 'production', ...flags],
+      ['delete', 'web', '--yes', ...flags],
+      ['project', 'delete', project.name, '--yes'],
+    ]) {
+      expect(await shell.cg(...deletion)).toMatchObject(refusal);
+      expect(await shell.cg(...deletion, '--accept', 'deletes-followed-config')).toMatchObject({ code: 0 });
+    }
   } finally {
     await Promise.all(services.map((service) => service.close()));
   }

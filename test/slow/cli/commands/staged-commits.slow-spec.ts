@@ -43,7 +43,8 @@ afterEach(async () => {
 });
 
 describe('cg apply, for a commit that creates, updates and deletes configs', () => {
-  const apply = (...flags: string[]) => shell.cg('apply', 'configs', '--prune', '--base', 'applied', ...flags);
+  const prune = ['--prune', '--accept', 'deletes-followed-config'];
+  const apply = (...flags: string[]) => shell.cg('apply', 'configs', ...prune, '--base', 'applied', ...flags);
   const commit = () => shell.git('add', 'configs').then(() => shell.git('commit', '--quiet', '-m', 'configs'));
   beforeEach(async () => {
     await rollouts.setSafeguards({ stages: longStages }).expect(200);
@@ -152,7 +153,7 @@ it('cg promote waits for the approval of each phase, and continues after an inte
     await world.as(reviewer, 'post', `/v1/requests/${id}/approve`).send({ hash }).expect(200);
   };
   const promote = () => {
-    const child = shell.start(['promote', 'live', '--stages', '-o', 'json']);
+    const child = shell.start(['promote', 'live', '--stages', '--accept', 'deletes-followed-config', '-o', 'json']);
     const exit = waitForExit(child);
     let err = '';
     child.stderr?.on('data', (text: string) => (err += text));

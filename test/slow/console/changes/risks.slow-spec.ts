@@ -1,5 +1,6 @@
 import type { JsonValue } from '@config-guardian/values';
 import type { Page } from 'playwright-core';
+import { connect } from '../../../../libs/client/src';
 import { initialContent, MistakeScene } from '../../../support/changes/mistakes';
 import { eventually } from '../../../support/common/eventually';
 import { ConsoleUser, field, sharedBrowser } from '../../../support/console/console-page';
@@ -200,5 +201,25 @@ describeConsole('risky writes in the console', () => {
     await press('Restore version 4');
     await page.getByText('Version 6 by').waitFor();
     expect(await contentOf()).toEqual(withPlainPassword);
+  });
+
+  it('asks before it deletes a config or a project that an instance follows', async () => {
+    const service = await connect({ urls: world.url, apiKey: scene.project.apiKey, app: 'shop', keys: ['app'] });
+    try {
+      await open('/configs/app');
+      await press('Delete');
+      await page.getByRole('dialog').getByText('It is followed by 1 running instance of shop').waitFor();
+      await press('Delete');
+      await accept('It is followed by 1 running instance of shop');
+      await page.getByText('Deleted app.').waitFor();
+
+      await open('/settings/delete');
+      await press('Delete project');
+      await press('Delete');
+      await accept('with all its configs');
+      await page.getByText(`Deleted ${scene.project.name}.`).waitFor();
+    } finally {
+      await service.close();
+    }
   });
 });

@@ -38,7 +38,7 @@ describe('a watch ends', () => {
   it('when its project is deleted', async () => {
     const stream = await fixture.watch('', { lastEventId: '0' });
     await stream.first(1);
-    await world.asAdmin('delete', `/v1/projects/${fixture.project.id}`).expect(204);
+    await world.asAdmin('delete', `/v1/projects/${fixture.project.id}?accept=deletes-followed-config`).expect(204);
     await stream.ended();
   });
 

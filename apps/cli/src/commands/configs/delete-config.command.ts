@@ -16,6 +16,8 @@ export const deleteCommand = (): Command =>
       '# See which instances use the config',
       'cg delete legacy-banner',
       'cg delete legacy-banner --yes --note "No longer used"',
+      '# Delete it although running instances follow it',
+      'cg delete legacy-banner --yes --accept deletes-followed-config',
     ]),
     { canRollOut: false },
   )
@@ -47,8 +49,9 @@ export const deleteCommand = (): Command =>
           context,
           options,
           { title: `Delete ${key}`, note, item },
-          async () => {
-            await api.change('DELETE', path, undefined, { expectedVersion: version, note, emergency, confirm });
+          async (query) => {
+            const intent = { expectedVersion: version, note, emergency, confirm };
+            await api.change('DELETE', path, undefined, { ...intent, ...query });
             return item;
           },
         );

@@ -34,7 +34,7 @@ import {
   warnAboutFiles,
 } from './comparison/compare-directory';
 import { requireMergedFiles, requireNoConflict } from './comparison/conflicts';
-import { warnAboutDeletionsInUse, warnAboutOverrides } from './checks/deletion-warnings';
+import { warnAboutOverrides } from './checks/deletion-warnings';
 import { type Difference, describeDifferences, describeDrift, listDifferences } from './comparison/differences';
 import { describeLinkedFiles, findLinkedEdits } from './comparison/linked-files';
 import { earlierAppliesIn, reportEarlierApplies } from './apply/earlier-applies';
@@ -299,7 +299,6 @@ async function planApply(
   warnAboutFiles(out, selectedSteps);
   reportKeptReferences(context, selectedSteps);
   const { project } = comparison;
-  await warnAboutDeletionsInUse(context, project, selectedSteps);
   await warnAboutOverrides(context, comparison);
   const lostSchemas = infersSchemas ? await findLostSchemas(api, comparison, schemas) : [];
   const target = { project, directory, schemas, isDryRun, infersSchemas };

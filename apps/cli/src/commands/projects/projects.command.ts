@@ -14,7 +14,7 @@ import {
   listVisibleProjects,
   withoutNestedEnvironments,
 } from '../../api/find-project';
-import { withRiskOptions, yesOption } from '../shared/risky-changes';
+import { acceptOption, withRiskOptions, yesOption } from '../shared/risky-changes';
 import { createProjectCommand } from './create-project.command';
 import { delegateCommand } from './delegate-project.command';
 import { eraseProjectCommand } from './erase-project.command';
@@ -133,13 +133,16 @@ const deleteCommand = (): Command =>
   ])
     .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
     .option('--yes', 'Confirm the deletion')
+    .addOption(acceptOption())
     .action(
-      withContext(async ({ api, out, targetFlags }, projectName: string, { yes }: { readonly yes?: true }) => {
+      withContext(async ({ api, out, risks, targetFlags }, projectName: string, { yes }: { readonly yes?: true }) => {
         const project = await findProject(api, projectName);
         const description = project.parentId === null ? `project ${projectName}` : `environment ${projectName}`;
         const preview = await confirmDeletion(api, { path: projectPath(project), description, kind: 'project', yes });
         const query = project.parentId === null ? { include: 'environments' } : {};
-        await api.change('DELETE', projectPath(project), undefined, query);
+        await risks.send(({ accept }) =>
+          api.change<void>('DELETE', projectPath(project), undefined, { ...query, accept }),
+        );
         out.message(
           `Deleted ${description}.${describeRestore(preview, `project restore ${project.id}${targetFlags}`)}`,
         );

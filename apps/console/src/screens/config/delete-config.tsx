@@ -35,8 +35,8 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
   const items = [{ projectId, key, operation: 'delete' as const, expectedVersion: version }];
   const dryRun = useDryRun(isConfirming ? items : []);
   const remove = useChange(
-    (emergency: string | undefined, header) => {
-      const query = { expectedVersion: version, ...(emergency && { emergency }) };
+    (emergency: string | undefined, header, accepted) => {
+      const query = { ...accepted, expectedVersion: version, ...(emergency && { emergency }) };
       const params = { path: { projectId, key }, query, header };
       return dataOf(api.DELETE('/v1/projects/{projectId}/configs/{key}', { params }));
     },

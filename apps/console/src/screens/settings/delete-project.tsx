@@ -20,10 +20,10 @@ export function DeleteProject({ project }: { project: Project }) {
   const navigate = useNavigate();
   const [isConfirming, dialog] = useDisclosure();
   const remove = useChange(
-    (_input: undefined, header) =>
+    (_input: undefined, header, accepted) =>
       dataOf(
         api.DELETE('/v1/projects/{projectId}', {
-          params: { path: { projectId }, query: { include: 'environments' }, header },
+          params: { path: { projectId }, query: { ...accepted, include: 'environments' }, header },
         }),
       ),
     {

@@ -1,9 +1,10 @@
-import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional, IntersectionType, PickType } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayNotEmpty, IsIn, IsInt, IsOptional, Matches, Max, Min, ValidateIf } from 'class-validator';
 import { RestorableDto, DeletedFlag } from '../../common/http/deleted-items';
 import { DryRunQuery } from '../../common/http/deletion-preview';
 import { IsFlag } from '../../common/http/validation/is-flag';
 import { IsName, nameSchema } from '../../common/http/validation/is-name';
+import { WarningsQuery } from '../../common/http/warnings.dto';
 import { SearchQuery } from '../../common/http/pagination/page';
 import { NamedTeamDto } from '../roles/named-team.dto';
 import type { RoleName } from '../roles/role.entity';
@@ -103,7 +104,7 @@ export class ListProjectsQuery extends SearchProjectsQuery {
   readonly copyable?: boolean;
 }
 
-export class DeleteProjectQuery extends DryRunQuery {
+export class DeleteProjectQuery extends IntersectionType(DryRunQuery, PickType(WarningsQuery, ['accept'])) {
   @IsOptional()
   @IsIn(['environments'])
   readonly include?: 'environments';

@@ -170,12 +170,15 @@ export class ProjectsService {
     context: RequestContext,
     include?: 'environments',
     command = deleteProject,
+    checkRisks?: () => Promise<void>,
   ): Promise<void> {
     const payload = {
       projectId,
       ifMatch: ifMatchOf(context, this.#etag(projectId, context)),
       ...(include === undefined && { refusesEnvironments: true }),
     };
+    // The command's own rejections take precedence, because accepting a risk would not overcome them.
+    if (checkRisks && this.consensus.wouldApply(command, payload, context)) await checkRisks();
     await this.#withEtagInRejection(projectId, context, this.consensus.execute(command, payload, context));
   }
 

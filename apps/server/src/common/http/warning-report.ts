@@ -1,5 +1,5 @@
 import { capWarnings } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import type { Warning, WarningCode } from '@config-guardian/values';
 import { reject } from '../problems/rejected';
 import type { WarningsQuery } from './warnings.dto';
 
@@ -25,6 +25,10 @@ export class WarningReport {
 
   get isOpen(): boolean {
     return this.#isOpen;
+  }
+
+  accepts(code: WarningCode): boolean {
+    return this.query.accept?.includes(code) ?? false;
   }
 
   /** Replaces the warnings of any earlier validation attempt. Rejects with `risky-change` if a risk is not accepted. */

@@ -50,8 +50,8 @@ export const conflictProblems = {
     status: 409,
     title: 'Config in use',
     explanation:
-      'Unlinking or unsharing would delete a copy that running instances use. Stop using it first, or repeat the ' +
-      'request with confirm=true.',
+      'Unlinking or unsharing would delete a copy that running instances follow. "warnings" has the risk. Stop ' +
+      'using the copy first, or repeat the request with accept=deletes-followed-config or confirm=true.',
   },
   'import-differs': {
     status: 409,

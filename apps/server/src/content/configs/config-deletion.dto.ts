@@ -1,4 +1,5 @@
 import { IntersectionType } from '@nestjs/swagger';
+import { WarningsQuery } from '../../common/http/warnings.dto';
 import type { IntentInput } from '../write-gate/change-intent';
 import { ChangeIntentDto, ChangeIntentQuery } from '../write-gate/change-intent.dto';
 import type { DeletionOptions } from '../schemas/expected-version';
@@ -6,6 +7,6 @@ import { DeletionBody, DeletionQuery } from '../schemas/expected-version';
 
 export type ConfigDeletionOptions = DeletionOptions & IntentInput;
 
-export class ConfigDeletionQuery extends IntersectionType(DeletionQuery, ChangeIntentQuery) {}
+export class ConfigDeletionQuery extends IntersectionType(DeletionQuery, ChangeIntentQuery, WarningsQuery) {}
 
 export class ConfigDeletionBody extends IntersectionType(DeletionBody, ChangeIntentDto) {}

@@ -143,7 +143,16 @@ export class ConfigsService {
     const intentFields = this.#intentFields(projectId, intent, context);
     const precondition = preconditionFrom(body, query, context, this.#etag(projectId, key));
     const payload = { projectId, key, ...precondition, ...intentFields };
-    const pendingWrite = this.consensus.execute(commandFor(deleteConfig, intent), payload, context);
+    const command = commandFor(deleteConfig, intent);
+    const checkAndExecute = async (): Promise<unknown> => {
+      // The command's own rejections take precedence, because accepting a risk would not overcome them.
+      if (this.consensus.wouldApply(command, payload, context)) {
+        const before = requireConfig(this.consensus.state, projectId, key).content;
+        await this.warnings.check([{ projectId, key, before, after: null }], intent, context);
+      }
+      return this.consensus.execute(command, payload, context);
+    };
+    const pendingWrite = checkAndExecute();
     await this.#withEtagInRejection(projectId, key, context, pendingWrite);
   }
 

@@ -5,6 +5,7 @@ import { PageQuery } from '../../common/http/pagination/page';
 import { nameProperty } from '../../common/http/stamped.dto';
 import { IsNonEmptyStringUpTo } from '../../common/http/validation/bounds';
 import { IsFlag } from '../../common/http/validation/is-flag';
+import { WarningsQuery } from '../../common/http/warnings.dto';
 import { keyProperty } from '../configs/configs.dto';
 import { ConfigSourceDto, ProjectLabelDto } from '../configs/copies/config-source.dto';
 import { ChangeIntentDto } from '../write-gate/change-intent.dto';
@@ -25,8 +26,8 @@ export class LinkConfigDto {
   readonly sourceProjectId: string;
 }
 
-export class UnshareQuery extends DryRunQuery {
-  @ApiPropertyOptional({ type: Boolean, description: 'If true, deletes the copy even if running instances use it.' })
+export class UnshareQuery extends IntersectionType(DryRunQuery, PickType(WarningsQuery, ['accept'])) {
+  @ApiPropertyOptional({ type: Boolean, description: 'If true, accepts the risk `deletes-followed-config`.' })
   @IsFlag()
   readonly confirm?: boolean;
 }

@@ -51,6 +51,8 @@ export interface WarningScope extends Pick<Submission, 'emergency' | 'changeRequ
 interface SourceMetadata {
   /** Completes the sentence "Could not check KEY for ...". Undefined if the source finds only hints. */
   readonly riskSubject?: string;
+  /** Replaces `not-checked` for a source whose failure must refuse the write. */
+  describeFailure?(write: CheckedWrite): Warning;
   /** Runs for every write, so it must neither parse contents nor query the database. */
   appliesTo(write: CheckedWrite, scope: Omit<WarningScope, 'context'>): boolean;
 }

@@ -66,7 +66,9 @@ export class WriteInspection {
   }
 }
 
-function describeFailure({ riskSubject }: WarningSource, write: CheckedWrite): readonly Warning[] {
+function describeFailure(source: WarningSource, write: CheckedWrite): readonly Warning[] {
+  if (source.describeFailure) return [source.describeFailure(write)];
+  const { riskSubject } = source;
   if (riskSubject === undefined) return [];
   const message = `Could not check ${write.key} for ${riskSubject}. The node may be busy, or its database unavailable.`;
   return [createWarning('not-checked', write, message)];

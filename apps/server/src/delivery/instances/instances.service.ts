@@ -7,8 +7,9 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
 import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
-import { defaultKeyName, PermittedConfigs } from '../../access/projects/api-key-grant';
+import { defaultKeyName } from '../../access/projects/api-key-grant';
 import { ApiKeys } from '../../access/projects/api-keys';
+import { requireProject } from '../../access/projects/project.rules';
 import { ApiKeyUsage } from '../read/api-key-usage';
 import { WatchStreams } from '../read/watch/watch-streams';
 import type { AppRestartsDto, ExpectedRestartDto } from './app-restarts.dto';
@@ -30,6 +31,8 @@ import { mergeInstances } from './merge-instances.rules';
 import type { InstanceAtNode } from './merge-instances.rules';
 import { findPendingRestarts } from './pending-restarts.rules';
 import type { PendingRestarts } from './pending-restarts.rules';
+import { findReceivers, indexWatchedConfigs } from './receivers.rules';
+import type { Audience } from './receivers.rules';
 import { StoppedNodes } from './stopped-nodes';
 
 /** An instance's report of the index that it has applied. */
@@ -55,6 +58,8 @@ interface NodeInstances {
   readonly seen: readonly SeenInstance[];
   /** True shortly after the node started, while instances may still be reconnecting. */
   readonly isFilling: boolean;
+  /** When the node first became ready, in log time. Absent at nodes of release 0.9.0. */
+  readonly servingSince?: number | undefined;
   readonly apiKeyUses: readonly ApiKeyUse[];
   readonly limitedWatchers: readonly LimitedWatchers[];
   /** In the order of the request's consumers. */
@@ -101,6 +106,7 @@ const toUncountedField = (uncountedApps: readonly string[] = []) => (uncountedAp
 export class InstancesService implements OnModuleInit {
   readonly #registry = new InstanceRegistry();
   readonly #reportListeners: ((report: AppliedReport) => void)[] = [];
+  #servingSince: number | undefined;
   #fetchWorkingApps: FetchAppNames = () => Promise.resolve({});
   #fetchUncountedApps: FetchAppNames = () => Promise.resolve({});
   #describeRestarts: DescribeRestarts = () => [];
@@ -121,7 +127,9 @@ export class InstancesService implements OnModuleInit {
 
   onModuleInit(): void {
     this.readiness.onChange(() => {
-      if (this.readiness.reason === null) this.#registry.open();
+      if (this.readiness.reason !== null) return;
+      this.#registry.open();
+      this.#servingSince ??= this.consensus.now;
     });
     this.streams.onOpened((stream, { headers }, credential) => {
       const grant = 'apiKeyHash' in credential ? credential : undefined;
@@ -265,6 +273,19 @@ export class InstancesService implements OnModuleInit {
     };
   }
 
+  /** Lists the running processes of the project, with the configs that each of them gets. */
+  async findAudience(projectId: string): Promise<Audience> {
+    const { views, unreachable } = await this.#collect({ projectId });
+    const limitedWatchers = views.flatMap(([, view]) => view.limitedWatchers);
+    // A node that has just started waits for instances to reconnect, but a project created since then has none.
+    const createdAt = Date.parse(requireProject(this.consensus.state, projectId).createdAt);
+    const startedLater = views.filter(([, { servingSince = Infinity }]) => createdAt < servingSince);
+    return {
+      receivers: findReceivers(mergeProcesses(views), limitedWatchers),
+      unknownNodes: [...unreachable, ...findStartingNodes(startedLater)],
+    };
+  }
+
   async #collect(request: ListRequest) {
     const { responses, unreachable } = await this.requestFromPeers<NodeInstances>(listMethod, request);
     return { views: [[this.network.identity.nodeId, this.#listLocal(request)] as const, ...responses], unreachable };
@@ -310,6 +331,7 @@ export class InstancesService implements OnModuleInit {
     return {
       ...this.#listIn(projectId, key === undefined ? keys : [key]),
       isFilling: this.#registry.isWarmingUp,
+      servingSince: this.#servingSince,
       apiKeyUses,
       consumers: consumers.map((consumer) => this.#listIn(consumer.projectId, consumer.keys)),
     };
@@ -367,14 +389,14 @@ export class InstancesService implements OnModuleInit {
 const findStartingNodes = (views: readonly (readonly [string, NodeInstances])[]): string[] =>
   views.flatMap(([node, { isFilling }]) => (isFilling ? [node] : [])).sort();
 
+const mergeProcesses = (views: readonly NodeView[]): readonly InstanceAtNode[] =>
+  mergeInstances(views.flatMap(([node, { seen }]) => seen.map((instance) => ({ ...instance, node }))));
+
 function mergeViews(
   projectId: string,
   views: readonly NodeView[],
 ): Pick<ConsumerInstances, 'items' | 'pendingRestarts'> {
-  const instances = views.flatMap(([node, { seen }]) =>
-    seen.map((instance): InstanceAtNode => ({ ...instance, node })),
-  );
-  const processes = mergeInstances(instances).filter(({ ignoresKey }) => !ignoresKey);
+  const processes = mergeProcesses(views).filter(({ ignoresKey }) => !ignoresKey);
   const limitedWatchers = views.flatMap(([, view]) => view.limitedWatchers);
   const { restarts, pendingKeysIn } = findRestartsAmong(processes, limitedWatchers);
   const items = processes.map(
@@ -415,11 +437,7 @@ function mergeViews(
 }
 
 function findRestartsAmong(processes: readonly SeenInstance[], limited: readonly LimitedWatchers[]): PendingRestarts {
-  const watchedBy = new Map<string, PermittedConfigs>();
-  for (const { patterns, identityKeys } of limited) {
-    const watched = new PermittedConfigs(patterns);
-    for (const identityKey of identityKeys) watchedBy.set(identityKey, watched);
-  }
+  const watchedBy = indexWatchedConfigs(limited);
   return findPendingRestarts(
     processes.map((seen) => ({
       ...seen,

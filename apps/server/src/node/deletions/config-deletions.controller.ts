@@ -6,6 +6,7 @@ import { Ctx } from '../../common/http/decorators';
 import { ApiDeletionPreview } from '../../common/http/deletion-preview';
 import { OptionalBody } from '../../common/http/validation/optional-body';
 import type { RequestContext } from '../../common/http/request-context';
+import { WarningReport } from '../../common/http/warning-report';
 import { deleteConfig } from '../../content/configs/commands/delete-config.command';
 import { ConfigDeletionBody, ConfigDeletionQuery } from '../../content/configs/config-deletion.dto';
 import type { ConfigDeletionOptions } from '../../content/configs/config-deletion.dto';
@@ -42,6 +43,7 @@ export class ConfigDeletionsController {
       'project-not-found',
       'config-not-found',
       'version-conflict',
+      'risky-change',
     ],
   })
   delete(
@@ -51,8 +53,8 @@ export class ConfigDeletionsController {
     @OptionalBody(ConfigDeletionBody) body: ConfigDeletionOptions,
     @Ctx() context: RequestContext,
   ) {
-    return query.dryRun
-      ? this.previews.previewConfig(projectId, key)
-      : this.configs.delete(projectId, key, body, query, context);
+    if (query.dryRun) return this.previews.previewConfig(projectId, key);
+    context.warningReport = new WarningReport(query);
+    return this.configs.delete(projectId, key, body, query, context);
   }
 }

@@ -1,11 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { formatCount } from '@config-guardian/values';
 import type { ConfigName } from '../../common/config-name';
 import { unusedPreview } from '../../common/http/deletion-preview';
 import type { DeletionPreviewDto } from '../../common/http/deletion-preview';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
-import { describeProject, findCopy } from '../../content/configs/copies/copy.rules';
+import { findCopy } from '../../content/configs/copies/copy.rules';
 import { unlinkConfig } from '../../content/shares/commands/unlink-config.command';
 import type { UnlinkConfig } from '../../content/shares/commands/unlink-config.command';
 import { unshareConfig } from '../../content/shares/commands/unshare-config.command';
@@ -13,6 +12,7 @@ import { CopyKeeper } from '../../content/shares/copy-keeper';
 import type { ShareName, ShareResult } from '../../content/shares/share.rules';
 import type { UnlinkQuery, UnshareQuery } from '../../content/shares/shares.dto';
 import { enforceIntentLimits, toCommandFields } from '../../content/write-gate/change-intent';
+import { FollowedConfigs } from '../../delivery/change-health/api/followed-configs';
 import type { CommandDefinition } from '../../storage/consensus/command';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { DeletionPreviews } from './deletion-previews';
@@ -24,13 +24,14 @@ interface Deletion<Payload extends ConfigName> {
   readonly copy: ConfigName | undefined;
 }
 
-/** Unshares and unlinks configs. Deleting a copy that running instances use needs a confirmation. */
+/** Unshares and unlinks configs. Deleting a copy that running instances follow is a risk. */
 @Injectable()
 export class CopyDeletions {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly previews: DeletionPreviews,
     private readonly keeper: CopyKeeper,
+    private readonly followed: FollowedConfigs,
   ) {}
 
   unshare(share: ShareName, query: UnshareQuery, context: RequestContext): Promise<DeletionPreviewDto | undefined> {
@@ -47,7 +48,7 @@ export class CopyDeletions {
     return this.#delete({ command: unlinkConfig, payload, copy: findCopy(state, link) }, query, context);
   }
 
-  /** Nothing is deleted, so no confirmation is needed. */
+  /** Nothing is deleted, so there is no risk. */
   async #keep(
     link: UnlinkConfig,
     { dryRun }: UnlinkQuery,
@@ -59,29 +60,27 @@ export class CopyDeletions {
 
   async #delete<Payload extends ConfigName>(
     { command, payload, copy }: Deletion<Payload>,
-    { dryRun, confirm }: UnshareQuery,
+    query: UnshareQuery,
     context: RequestContext,
   ): Promise<DeletionPreviewDto | undefined> {
-    const outcome = this.consensus.dryRun(command, payload, context);
-    if (dryRun) {
+    if (query.dryRun) {
+      const outcome = this.consensus.dryRun(command, payload, context);
       if (outcome.status === 'rejected') throw new Rejected(outcome.code, outcome.detail);
       return copy ? this.previews.previewCopy(copy) : unusedPreview(payload.key);
     }
-    // The command's own rejections take precedence, because a confirmation would not overcome them.
-    const needsConfirmation = !confirm && outcome.status === 'applied' && !this.consensus.findRepeated(context);
-    if (copy && needsConfirmation) await this.#requireUnused(copy);
+    const isAccepted = query.confirm === true || query.accept?.includes('deletes-followed-config');
+    // The command's own rejections take precedence, because accepting a risk would not overcome them.
+    if (copy && !isAccepted && this.consensus.wouldApply(command, payload, context))
+      await this.#requireUnfollowed(copy);
     await this.consensus.execute(command, payload, context);
     return undefined;
   }
 
-  async #requireUnused(copy: ConfigName): Promise<void> {
-    const { instances, unreachableNodes } = await this.previews.previewCopy(copy);
-    if (instances === 0 && !unreachableNodes) return;
-    const location = `${copy.key} in ${describeProject(this.consensus.state, copy.projectId)}`;
-    const cause =
-      instances > 0
-        ? `${location} is delivered to ${formatCount(instances, 'running instance')}.`
-        : `${location} may be in use, because not every node could report its instances.`;
-    reject('config-in-use', `${cause} To delete it anyway, repeat the request with confirm=true.`);
+  async #requireUnfollowed(copy: ConfigName): Promise<void> {
+    const warnings = await this.followed.findInConfigs([copy]);
+    const [risk] = warnings;
+    if (!risk) return;
+    const detail = `${risk.message} To delete it anyway, repeat the request with accept=${risk.code}.`;
+    reject('config-in-use', { detail, warnings });
   }
 }

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { ConfigsModule } from '../../content/configs/configs.module';
+import { ChangeHealthModule } from '../../delivery/change-health/change-health.module';
 import { InstancesModule } from '../../delivery/instances/instances.module';
 import { ProjectsModule } from '../../access/projects/projects.module';
 import { UsersModule } from '../../access/users/users.module';
@@ -9,19 +10,28 @@ import { ConfigDeletionsController } from './config-deletions.controller';
 import { CopyDeletions } from './copy-deletions';
 import { CopyDeletionsController } from './copy-deletions.controller';
 import { DeletionPreviews } from './deletion-previews';
+import { ProjectDeletions } from './project-deletions';
 import { ProjectDeletionsController } from './project-deletions.controller';
 import { DeletionPurger } from './deletion-purger';
 import { UserDeletionsController } from './user-deletions.controller';
 
 /** Previews deletions and purges expired ones. This is a separate module because it depends on most other features. */
 @Module({
-  imports: [AccessReviewModule, ConfigsModule, InstancesModule, ProjectsModule, SharesModule, UsersModule],
+  imports: [
+    AccessReviewModule,
+    ChangeHealthModule,
+    ConfigsModule,
+    InstancesModule,
+    ProjectsModule,
+    SharesModule,
+    UsersModule,
+  ],
   controllers: [
     ConfigDeletionsController,
     CopyDeletionsController,
     ProjectDeletionsController,
     UserDeletionsController,
   ],
-  providers: [CopyDeletions, DeletionPreviews, DeletionPurger],
+  providers: [CopyDeletions, DeletionPreviews, DeletionPurger, ProjectDeletions],
 })
 export class DeletionsModule {}

@@ -13,6 +13,7 @@ import { projectEtag } from '../../access/projects/project.rules';
 import { DeleteProjectQuery, ProjectDto, RestoreProjectDto } from '../../access/projects/projects.dto';
 import { ProjectsService } from '../../access/projects/projects.service';
 import { DeletionPreviews } from './deletion-previews';
+import { ProjectDeletions } from './project-deletions';
 
 @ApiTags('Projects')
 @ApiBearerAuth()
@@ -22,6 +23,7 @@ export class ProjectDeletionsController {
   constructor(
     private readonly projects: ProjectsService,
     private readonly previews: DeletionPreviews,
+    private readonly deletions: ProjectDeletions,
   ) {}
 
   @Delete()
@@ -52,16 +54,11 @@ export class ProjectDeletionsController {
       'project-has-environments',
       'config-linked',
       'too-many-requests',
+      'risky-change',
     ],
   })
-  delete(
-    @Param('projectId') projectId: string,
-    @Query() { dryRun, include }: DeleteProjectQuery,
-    @Ctx() context: RequestContext,
-  ) {
-    return dryRun
-      ? this.previews.previewProject(projectId)
-      : this.projects.delete(projectId, context, include, deleteProjectV3);
+  delete(@Param('projectId') projectId: string, @Query() query: DeleteProjectQuery, @Ctx() context: RequestContext) {
+    return query.dryRun ? this.previews.previewProject(projectId) : this.deletions.delete(projectId, query, context);
   }
 
   @Post('restore')

@@ -169,6 +169,15 @@ export class ConsensusService {
     return this.node.machine.dryRun(envelope, this.now).outcome as Outcome<Result>;
   }
 
+  /** Whether executing the command now would apply it. False for a retry, which gets its first outcome. */
+  wouldApply<Payload extends object, Result extends CommandResult>(
+    command: CommandDefinition<Payload, Result>,
+    payload: Payload,
+    context: RequestContext,
+  ): boolean {
+    return !this.findStoredOutcome(context) && this.dryRun(command, payload, context).status === 'applied';
+  }
+
   /**
    * Proposes a command for a request. Resolves once a quorum has stored it and this node has applied it. Throws
    * `Rejected` if `apply` rejected it or it could not be proposed.

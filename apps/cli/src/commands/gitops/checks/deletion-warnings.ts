@@ -1,28 +1,11 @@
 import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
-import type { Project } from '../../../api/find-project';
 import { warnAboutFailedCheck } from '../../change-requests/failed-checks';
-import { type DeletionPreview, countBaseInstances, describeInstances } from '../../deletions/deletion-preview';
 import type { Context } from '../../shared/command';
 import { listAllEnvironments } from '../../shared/sibling-environments';
 import { configUrlPath } from '../../shared/stored-config';
 import type { Comparison } from '../comparison/compare-directory';
-import { type Step, deletedKeys } from '../plan/plan';
-
-export async function warnAboutDeletionsInUse(
-  { api, out }: Context,
-  project: Project,
-  steps: readonly Step[],
-): Promise<void> {
-  for (const key of deletedKeys(steps)) {
-    const preview = await api.previewDeletion<DeletionPreview>(configUrlPath(project, key));
-    const instanceCount = countBaseInstances(preview);
-    if (instanceCount > 0)
-      out.message(
-        `${key} will be deleted from ${project.name}, but is delivered to ${describeInstances(instanceCount)}.`,
-      );
-  }
-}
+import { deletedKeys } from '../plan/plan';
 
 /** Any removed file may have been renamed, also with edits or over two commits. Overrides do not follow it. */
 export async function warnAboutOverrides(context: Context, { project, plan }: Comparison): Promise<void> {

@@ -6,6 +6,7 @@ import { reject } from '../../../common/problems/rejected';
 import { Public } from '../../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { ApiKeys } from '../../../access/projects/api-keys';
+import { configs } from '../../../content/configs/tables/configs.table';
 import { ReportTexts } from '../../instances/report-texts';
 import { toCounters } from '../../instances/counters.dto';
 import { ProcessRegistry } from '../../instances/process-registry';
@@ -14,6 +15,7 @@ import { maxNodeAgeMs } from '../../rollouts/conductor/rollout-survey';
 import type { WindowReport } from '../rule/evidence.rules';
 import { LoggedWindows } from '../log/logged-windows';
 import { CountingSurvey } from '../observation/counting-survey';
+import { ReadSurvey } from '../observation/read-survey';
 import { RecentChanges } from '../observation/recent-changes';
 import { WatchedProcesses } from '../observation/watched-processes';
 import { probeWindowId } from '../observation/window-offers';
@@ -33,6 +35,7 @@ export class CounterReportsController {
     private readonly changes: RecentChanges,
     private readonly processes: WatchedProcesses,
     private readonly counting: CountingSurvey,
+    private readonly reads: ReadSurvey,
   ) {}
 
   @Post()
@@ -69,7 +72,11 @@ export class CounterReportsController {
       reject('not-ready', { detail: 'This node has lost contact with the cluster.', retryAfterSeconds: 1 });
 
     this.counting.record(projectId, dto, dto.counters && toCounters(dto.counters.since, (name) => name));
-    if (dto.window === probeWindowId) return;
+    if (dto.window === probeWindowId) {
+      // Keeping only the keys of existing configs bounds the memory that a report can take.
+      const usedKeys = dto.used.filter((key) => this.consensus.state.of(configs).get(projectId, key) !== undefined);
+      return this.reads.record(projectId, dto, dto.change, usedKeys);
+    }
 
     // Late reports are normal. Foreign windows get the same response, to reveal nothing.
     const window = this.windows.openIn(projectId);

@@ -49,6 +49,13 @@ interface Offer {
   readonly turnApps: readonly string[];
 }
 
+/** A short window that judges nothing. */
+interface Probe {
+  /** Reports repeat it as their `change`. */
+  readonly id: number;
+  readonly keys: readonly string[];
+}
+
 /** The streams of one project on this node. */
 interface Audience {
   readonly streams: Map<HealthStream, WatchStream>;
@@ -68,15 +75,18 @@ const reportersPerHolder = 1.5;
 /** The ID of a real window is a log index, which is never 0. */
 export const probeWindowId = 0;
 export const probeMs = 3_000;
+const countingProbe: Probe = { id: 1, keys: [] };
+
 /** A client may take one `reportMs` to report for a window that it has had before. */
-const probeWindow: HealthEventDto['window'] = {
+const toProbeWindow = ({ id, keys }: Probe, { follower }: HealthStream): HealthEventDto['window'] => ({
   id: probeWindowId,
   ageMs: 0,
-  change: { index: 1, ageMs: 0 },
-  keys: [],
+  change: { index: id, ageMs: 0 },
+  keys: keys.filter((key) => follower.keys?.has(key) ?? true),
   reportMs: 500,
   counters: counterPeriods,
-};
+});
+
 /** Clients of release 0.9.0 report `unreadKeys` and ask for turns only if they see these flags. */
 const features = { acceptsUnreadKeys: true, acceptsTurns: true } as const;
 
@@ -91,7 +101,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   readonly #audiences = new Map<string, Audience>();
   /** The latest offer that each reporter has received, or does not need. */
   readonly #reporters = new Map<HealthStream, Offer>();
-  readonly #probed = new Set<HealthStream>();
+  readonly #probes = new Map<HealthStream, { readonly id: number; readonly timer: NodeJS.Timeout }>();
   /** Until the first refresh, the limits are those of a single node without rollouts. */
   #limits = placeLimitsOf(1, 0);
   #leaderClockOffsetMs = 0;
@@ -137,18 +147,39 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
    * it has no stream on this node, or cannot report.
    */
   probe(projectId: string, identity: InstanceIdentity): boolean {
+    const stream = this.#findOpenStream(projectId, identity);
+    if (!stream) return false;
+    if (!this.#reporters.has(stream) && !this.#probes.has(stream)) this.#sendProbe(stream, countingProbe);
+    return true;
+  }
+
+  /**
+   * Makes a process report which of the probe's configs it has read. See read-survey.ts. Returns false if it has no
+   * stream on this node, cannot report, or reports for a real window, whose counts a probe would discard.
+   */
+  probeReads(projectId: string, identity: InstanceIdentity, probe: Probe): boolean {
+    const stream = this.#findOpenStream(projectId, identity);
+    if (!stream || this.#reporters.has(stream)) return false;
+    if (this.#probes.get(stream)?.id !== probe.id) this.#sendProbe(stream, probe);
+    return true;
+  }
+
+  #findOpenStream(projectId: string, identity: InstanceIdentity): HealthStream | undefined {
     const stream = this.processes.findStream(projectId, identity);
-    const connection = stream && this.#audiences.get(projectId)?.streams.get(stream);
-    if (!connection) return false;
-    if (this.#reporters.has(stream) || this.#probed.has(stream)) return true;
-    this.#probed.add(stream);
-    connection.sendHealth(() => toFrame({ window: probeWindow, ...features }));
-    setTimeout(() => {
-      this.#probed.delete(stream);
+    return stream && this.#audiences.get(projectId)?.streams.has(stream) ? stream : undefined;
+  }
+
+  /** Replaces the stream's previous probe. */
+  #sendProbe(stream: HealthStream, probe: Probe): void {
+    clearTimeout(this.#probes.get(stream)?.timer);
+    const timer = setTimeout(() => {
+      this.#probes.delete(stream);
       // A real window may have replaced the probe.
       if (!this.#reporters.has(stream)) this.#send(stream, undefined);
     }, probeMs).unref();
-    return true;
+    this.#probes.set(stream, { id: probe.id, timer });
+    const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
+    connection?.sendHealth(() => toFrame({ window: toProbeWindow(probe, stream), ...features }));
   }
 
   /** Returns the milliseconds since a time on the leader's clock. */
@@ -307,7 +338,7 @@ function needsEvent(offer: Offer | undefined, known: Offer | undefined, { follow
 }
 
 /** Reports repeat the offered keys, so this keeps only as many as fit into one. */
-function fitIntoReport(keys: readonly string[]): readonly string[] {
+export function fitIntoReport(keys: readonly string[]): readonly string[] {
   let bytes = 0;
   return keys.slice(0, maxOfferedKeys).filter((key) => {
     bytes += key.length;
