@@ -101,6 +101,7 @@ export {
   textOf,
 } from './json/templates';
 export type { TemplateFilter, TemplatePart } from './json/templates';
+export { maxFileDepth, maxFileMiB, tooDeepMessage } from './formats/file-limits';
 export { formatNames, formatOfFileName, isFormatName } from './formats/file-names';
 export type { FormatName } from './formats/file-names';
 export { metadataKeywords } from './json/metadata-keywords';

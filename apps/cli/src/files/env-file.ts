@@ -9,7 +9,7 @@ import {
 import type { EnvEntry } from '@config-guardian/values/formats';
 import { quoteValue, toVariables, writeEnv } from './env-variables';
 import type { FileFormat } from './file-format';
-import { lineAt, FormatError, cannotEditInPlaceMessage, parsesTo, withFormatErrors } from './file-format';
+import { indexLineStarts, FormatError, cannotEditInPlaceMessage, parsesTo, withFormatErrors } from './file-format';
 
 /**
  * Reads and writes .env files compatibly with dotenv, Node and shells. Only flat objects can be represented. `expand`
@@ -20,8 +20,11 @@ export const envFileWith = (expand: boolean | undefined): FileFormat => ({
   warnings: (text) => (expand === undefined ? findEnvWarnings(text) : []),
   write: writeEnv,
   edit: (text, value) => edit(text, value, expand ?? false),
-  lineOf: (text, [name]) =>
-    lineAt(text, withFormatErrors(() => parseEnv(text)).find((entry) => entry.name === name)?.offset ?? 0),
+  indexLines(text) {
+    const offsets = new Map(withFormatErrors(() => parseEnv(text)).map(({ name, offset }) => [name, offset]));
+    const lineAt = indexLineStarts(text);
+    return ([name = '']) => lineAt(offsets.get(name) ?? 0);
+  },
 });
 
 export const envFile = envFileWith(undefined);

@@ -4,6 +4,9 @@ import type { FileWarning } from '@config-guardian/values/formats';
 import type { Lines } from '../terminal/terminal-text';
 import { toLines } from '../terminal/terminal-text';
 
+/** Returns the line of the value at a JSON Pointer, or of its nearest existing parent. */
+export type LineFinder = (tokens: readonly string[]) => number;
+
 /** A file format for config content. Numbers keep their original text. */
 export interface FileFormat {
   /** Throws `FormatError` for invalid input. */
@@ -15,8 +18,8 @@ export interface FileFormat {
    * possible.
    */
   edit(text: string, value: JsonValue): string;
-  /** Returns the line of the value at a JSON Pointer, or of its nearest existing parent. */
-  lineOf(text: string, tokens: readonly string[]): number;
+  /** Parses a text that `read` accepts once, to look up any number of lines. */
+  indexLines(text: string): LineFinder;
   /** Finds likely mistakes in a text that `read` accepts. */
   warnings?(text: string): readonly FileWarning[];
 }
@@ -47,6 +50,20 @@ export function withFormatErrors<Result>(run: () => Result): Result {
 }
 
 export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
+
+/** Like `lineAt`, but for many offsets in one text. */
+export function indexLineStarts(text: string): (offset: number) => number {
+  const lineBreaks = Array.from(text.matchAll(/\n/g), ({ index }) => index);
+  return (offset) => {
+    let [low, high] = [0, lineBreaks.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((lineBreaks[middle] ?? 0) < offset) low = middle + 1;
+      else high = middle;
+    }
+    return low + 1;
+  };
+}
 
 export const cannotEditInPlaceMessage =
   'Cannot apply the change while preserving the rest of the file. Edit the file manually, or delete it first.';

@@ -1,4 +1,7 @@
-import { readConfigFile, renderConfigFile } from './file-formats';
+import type { JsonValue } from '@config-guardian/values';
+import { FormatError } from './file-format';
+import { createLineFinder, fileFormats, readConfigFile, renderConfigFile } from './file-formats';
+import { findLostSyntax } from './lost-syntax';
 
 it.each([
   ['CHECKOUT.YAML', '[80]', 'yaml'],
@@ -26,6 +29,7 @@ it('takes the format from the caller, or else from a known name', () => {
 it.each<readonly [string, string | Buffer, RegExp]>([
   ['-', pem, /fold the lines.*--format text/],
   ['motd', 'one\n\ntwo\n', /fold the lines.*--format text/],
+  ['-', 'host = "db"\nport = 8080\n', /could be TOML or .env.*--format toml/],
   ['-', '[section]\na=1\n', /guessed as json.*--format text/],
   ['a.yaml', 'a: 1\n---\nb: 1\n', /Another document.*cg import spring.*--format text/],
   ['a.yaml', 'a: 1\n---\n---\nb: 1\n', /Another document/],
@@ -102,4 +106,53 @@ it.each([
   ['env', { A: { $template: 'a' } }, '/A is a template'],
 ] as const)('does not write a %s file for %j', (format, value, message) => {
   expect(() => renderConfigFile(format, value)).toThrow(message);
+});
+
+describe.each(['json', 'yaml', 'toml'] as const)('nested %s', (format) => {
+  const nest = (depth: number, leaf: JsonValue): JsonValue => (depth === 0 ? leaf : { a: nest(depth - 1, leaf) });
+
+  it.each([100, 1_000])('is written, read and located at a depth of %i', (depth) => {
+    const bytes = renderConfigFile(format, nest(depth, 1));
+    expect(JSON.stringify(readConfigFile('', bytes, format).value)).toBe(JSON.stringify(nest(depth, 1)));
+    expect(findLostSyntax(format, bytes.toString())).toEqual([]);
+    const line = createLineFinder(format, bytes)(Array.from({ length: depth }, () => 'a'));
+    expect(bytes.toString().split('\n')[line - 1]).toMatch(/ 1$/);
+  });
+
+  it('is edited at the default depth limit', () => {
+    const edited = renderConfigFile(format, nest(100, 2), renderConfigFile(format, nest(100, 1)));
+    expect(readConfigFile('', edited, format).value).toEqual(nest(100, 2));
+  });
+
+  it.each([1_001, 50_000])('is rejected at a depth of %i', (depth) => {
+    const list = `${'['.repeat(depth - 1)}1${']'.repeat(depth - 1)}`;
+    const readDeepFile = () => read(`a.${format}`, format === 'toml' ? `a = ${list}` : `{"a": ${list}}`);
+    expect(readDeepFile).toThrow(FormatError);
+    expect(readDeepFile).toThrow('at most 1000 levels');
+  });
+});
+
+it.each([
+  ['json', '{\n"a": 1,\n"b":\n  2\n}', 3],
+  ['yaml', '# top\na: &one 1\n"b":\n  *one\n', 3],
+  ['toml', 'a = 1\n\nb = 2\n', 3],
+  ['env', 'a=1\n\nb=2\n', 3],
+  ['properties', 'b=1\n\nb=2\n', 3],
+] as const)('parses a %s file once for any number of lines', (format, text, line) => {
+  const indexLines = jest.spyOn(fileFormats[format], 'indexLines');
+  const findLine = createLineFinder(format, Buffer.from(text));
+  expect([findLine(['b']), findLine(['b', 'missing'])]).toEqual([line, line]);
+  expect(indexLines).toHaveBeenCalledTimes(1);
+  indexLines.mockRestore();
+});
+
+it.each([
+  [[], 2],
+  [['list', '1'], 4],
+  [['list', '1', 'b', '0'], 7],
+  [['list', '2'], 2],
+  [['copy', 'a'], 9],
+])('finds %j on line %i of a YAML file', (tokens, line) => {
+  const text = '# top\nlist:\n  - x\n  - a: &item 1\n    c: 2\n    b: [\n      1]\n  -\ncopy: *item\n---\n';
+  expect(createLineFinder('yaml', Buffer.from(text))(tokens)).toBe(line);
 });

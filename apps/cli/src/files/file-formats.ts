@@ -5,10 +5,11 @@ import type { FileWarning } from '@config-guardian/values/formats';
 import { plainScalarSource, secondDocumentMessage, unsupportedTagMessage } from '@config-guardian/values/yaml';
 import { toLines } from '../terminal/terminal-text';
 import { envFile, envFileWith } from './env-file';
-import type { FileFormat } from './file-format';
+import type { FileFormat, LineFinder } from './file-format';
 import { FormatError, lineAt, withFormatErrors } from './file-format';
 import type { FileText } from './file-text';
 import { decodeFile, encodeEdit } from './file-text';
+import { requireConfigSize } from './input-file';
 import { jsonFile } from './json-file';
 import { propertiesFile } from './properties-file';
 import { tomlFile } from './toml-file';
@@ -27,7 +28,7 @@ const textFile: FileFormat = {
     return value;
   },
   edit: (_text, value) => textFile.write(value),
-  lineOf: () => 1,
+  indexLines: () => () => 1,
   warnings: (text) => (text === '' ? [{ line: 1, message: 'The file is empty.' }] : []),
 };
 
@@ -70,6 +71,7 @@ export interface ConfigFile extends FileValue {
 
 /** Reads a file in the given format, else in the one that its name implies, else in a guessed one. Throws `FormatError`. */
 export function readConfigFile(name: string, bytes: Buffer, format?: FormatName, expand?: Expand): ConfigFile {
+  requireConfigSize(bytes);
   if (format !== undefined) return readAs(format, bytes, expand);
   const impliedFormat = formatOfFileName(name);
   if (impliedFormat === undefined) return readGuessed(name, bytes, expand);
@@ -111,7 +113,7 @@ const escapeLatin1 = (bytes: Buffer): Buffer =>
       ),
   );
 
-/** Decodes the text that the format's `read`, `edit` and `lineOf` take. Throws `FormatError`. */
+/** Decodes the text that the format's `read`, `edit` and `indexLines` take. Throws `FormatError`. */
 export function decodeConfigFile(format: FormatName, bytes: Buffer): FileText {
   if (format === 'text') {
     const text = withFormatErrors(() => decodeText(bytes));
@@ -121,6 +123,15 @@ export function decodeConfigFile(format: FormatName, bytes: Buffer): FileText {
   const file = decodeFile(bytes);
   if (format === 'toml') withFormatErrors(() => rejectCarriageReturns(file.original));
   return file;
+}
+
+/** Finds lines in a file that `readConfigFile` accepts. The file is parsed once, and only if a line is needed. */
+export function createLineFinder(format: FormatName, bytes: Buffer): LineFinder {
+  let findLine: LineFinder | undefined;
+  return (tokens) => {
+    findLine ??= fileFormats[format].indexLines(decodeConfigFile(format, bytes).text);
+    return findLine(tokens);
+  };
 }
 
 const springAdvice = 'To split the profile documents of a Spring config repository, use cg import spring.';
@@ -152,6 +163,11 @@ const latin1Warning = (text: string): FileWarning => ({
 function readGuessed(name: string, bytes: Buffer, expand: Expand): ConfigFile {
   const { text } = decodeFile(bytes);
   const format = guessFormat(text);
+  if (format === 'env' && looksLikeToml(text))
+    throw new FormatError(
+      'The format is unknown, and could be TOML or .env, in which every value is a string. ' +
+        'Specify it with --format toml or --format env.',
+    );
   let file: ConfigFile;
   try {
     file = readAs(format, bytes, expand);
@@ -183,3 +199,6 @@ function looksLikeEnvFile(text: string): boolean {
   const lines = text.split('\n').filter((line) => !/^\s*(?:#|$)/.test(line));
   return lines.length > 1 && lines.every((line) => /^\s*(?:export\s+)?[A-Za-z_][\w.-]*\s*=/.test(line));
 }
+
+/** Whether a line has a space before `=`, which shells reject, and starts a value that is not a string in TOML. */
+const looksLikeToml = (text: string): boolean => /^[ \t]*[\w.-]+[ \t]+=[ \t]*(?:[-+\d[{]|true|false)/m.test(text);

@@ -5,30 +5,30 @@ import {
   indentJson,
   jsonText,
   MalformedJson,
+  maxFileDepth,
   parseJson,
   tokensOf,
+  tooDeepMessage,
   UnrepresentableJson,
 } from '@config-guardian/values';
 import type { JsonValue, PatchOperation } from '@config-guardian/values';
 import type { FileFormat } from './file-format';
 import { insertChildren, removeChild } from './json-edits';
-import { lineAt, FormatError, cannotEditInPlaceMessage, parsesTo } from './file-format';
-
-/** The limit is higher than the server's, so that the server reports a value that is nested too deeply. */
-const limits = { maxDepth: 1_000 };
+import { indexLineStarts, lineAt, FormatError, cannotEditInPlaceMessage, parsesTo } from './file-format';
 
 /** JSON, with comments and trailing commas. */
 export const jsonFile: FileFormat = {
   read(text) {
     try {
-      return parseJson(blankOutJsoncSyntax(text), limits);
+      return parseJson(blankOutJsoncSyntax(text), { maxDepth: maxFileDepth });
     } catch (error) {
       const [first] = error instanceof UnrepresentableJson ? error.problems : [];
       if (!first) {
         if (!(error instanceof MalformedJson)) throw error;
         throw new FormatError(`${error.reason}.`, error.position?.line);
       }
-      throw new FormatError(`${first.pointer} ${first.message}.`, jsonFile.lineOf(text, tokensOf(first.pointer) ?? []));
+      const line = jsonFile.indexLines(text)(tokensOf(first.pointer) ?? []);
+      throw new FormatError(`${first.pointer} ${first.message}.`, line);
     }
   },
   write: (value) => `${indentJson(jsonText(value))}\n`,
@@ -45,21 +45,31 @@ export const jsonFile: FileFormat = {
     if (!parsesTo(jsonFile, edited, value)) throw new FormatError(cannotEditInPlaceMessage);
     return edited;
   },
-  lineOf(text, tokens) {
+  indexLines(text) {
     const tree = parseTree(text, [], { allowTrailingComma: true });
-    for (let length = tokens.length; tree && length > 0; length--) {
-      const node = findNodeAtLocation(tree, toNodePath(tree, tokens.slice(0, length)));
-      if (node) return lineAt(text, (node.parent?.type === 'property' ? node.parent : node).offset);
-    }
-    return lineAt(text, tree?.offset ?? 0);
+    const lineAtOffset = indexLineStarts(text);
+    return (tokens) => {
+      if (!tree) return 1;
+      let node = tree;
+      for (const token of tokens) {
+        const child = findNodeAtLocation(node, [node.type === 'array' ? Number(token) : token]);
+        if (!child) break;
+        node = child;
+      }
+      return lineAtOffset((node.parent?.type === 'property' ? node.parent : node).offset);
+    };
   },
 };
 
-/** Replaces comments and trailing commas with spaces, which preserves all offsets. */
+/**
+ * Replaces comments and trailing commas with spaces, which preserves all offsets. Rejects nesting that would overflow
+ * the stack of `parseTree`.
+ */
 function blankOutJsoncSyntax(text: string): string {
   const scanner = createScanner(text, false);
   const blankRanges: { readonly at: number; readonly end: number }[] = [];
   let [commaOffset, previousToken] = [-1, ''];
+  let depth = 0;
   for (;;) {
     scanner.scan();
     const at = scanner.getTokenOffset();
@@ -67,6 +77,9 @@ function blankOutJsoncSyntax(text: string): string {
     if (at === end) break;
     const token = text.slice(at, end);
     if (token.trim() === '') continue;
+    if (token === '{' || token === '[') depth++;
+    if (token === '}' || token === ']') depth--;
+    if (depth > maxFileDepth) throw new FormatError(`${tooDeepMessage}.`, lineAt(text, at));
     if (/^\/[/*]/.test(token)) blankRanges.push({ at, end });
     else {
       if ((token === '}' || token === ']') && commaOffset >= 0)

@@ -25,7 +25,7 @@ it('uses the last of two values, warns about it, and edits that one', () => {
   expect(propertiesFile.warnings?.(text)).toEqual([
     { line: 3, message: expect.stringContaining('also set on line 1') },
   ]);
-  expect(propertiesFile.lineOf(text, ['a'])).toBe(3);
+  expect(propertiesFile.indexLines(text)(['a'])).toBe(3);
   expect(propertiesFile.edit(text, { a: 3 })).toBe('a=1\n# again\na=3\n');
   expect(propertiesFile.edit(text, { b: true })).toBe('# again\nb=true\n');
 });

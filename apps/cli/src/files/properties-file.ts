@@ -42,7 +42,10 @@ export const propertiesFile: FileFormat = {
     if (!parsesTo(propertiesFile, edited, properties)) throw new FormatError(cannotEditInPlaceMessage);
     return edited;
   },
-  lineOf: (text, [name]) => parseProperties(text).findLast((entry) => entry.name === name)?.line ?? 1,
+  indexLines(text) {
+    const lines = new Map<string | undefined, number>(parseProperties(text).map(({ name, line }) => [name, line]));
+    return ([name]) => lines.get(name) ?? 1;
+  },
   warnings: (text) => readProperties(text).warnings,
 };
 

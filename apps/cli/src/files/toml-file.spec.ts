@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { jsonText, parseStored } from '@config-guardian/values';
 import { tomlFile } from './toml-file';
 
@@ -65,5 +66,61 @@ it.each([
   [['s', '1', 'list', '1', 'x', 'y'], 7],
   [['s', '1', 'missing'], 4],
 ])('finds %j on line %i', (tokens, line) => {
-  expect(tomlFile.lineOf('a = 1\n[[s]]\nn = 1\n[[s]]\nlist = [\n  1,\n  { x.y = 2 },\n]\n', tokens)).toBe(line);
+  expect(tomlFile.indexLines('a = 1\n[[s]]\nn = 1\n[[s]]\nlist = [\n  1,\n  { x.y = 2 },\n]\n')(tokens)).toBe(line);
+});
+
+describe('long strings', () => {
+  const long = 'x'.repeat(200_000);
+
+  it.each(['"', "'", '"""', "'''"])('reads one of 200 kB in %s, and keeps the types of other values', (quotes) => {
+    expect(tomlFile.read(`port = 8080\npem = ${quotes}${long}${quotes} # ours\n`)).toEqual({ port: 8080, pem: long });
+  });
+
+  it('reads long keys and comments, and a string that has only line breaks', () => {
+    const lines = '\n'.repeat(200_000);
+    const text = `# """${long}\na = """${lines}"""\n["${long}"]\n'${long}'.${long} = 1\n`;
+    expect(tomlFile.read(text)).toEqual({ a: lines.slice(1), [long]: { [long]: { [long]: 1 } } });
+  });
+
+  it.each([
+    ['an equal key', `"${long}" = 1\n'${long}' = 2\n`, 2],
+    ['an invalid escape', `a = """\n${long}\n\\q"""\n`, 3],
+    ['missing quotes', `a = 1\nb = "${long}\n`, 2],
+    ['a later error', `a = """\n${long}\n"""\nb = x\n`, 4],
+  ])('reports the line of %s', (_, text, line) => {
+    expect(() => tomlFile.read(text)).toThrow(expect.objectContaining({ line }));
+  });
+
+  it('edits them and their neighbors in place', () => {
+    const text = `a = ['${long}', 1] # one\nb = """\n${long}\n""" # two\n[t]\nc = "${long}"\n`;
+    expect(tomlFile.edit(text, { a: ['y', 2], b: 'z', t: { c: long, d: 1 } })).toBe(
+      `a = ['y', 2] # one\nb = "z" # two\n[t]\nc = "${long}"\nd = 1\n`,
+    );
+  });
+
+  it('decodes a repeated part as it decodes that part alone', async () => {
+    const piece = fc.constantFrom(
+      'a',
+      'é',
+      '😀',
+      '\\n',
+      '\\\\',
+      '\\u00e9',
+      '\\U0001F600',
+      '""a',
+      "'a",
+      '#',
+      '\n',
+      '\\ \n a',
+    );
+    const part = fc.array(piece, { minLength: 1, maxLength: 12 }).map((pieces) => `-${pieces.join('')}`);
+    await fc.assert(
+      fc.property(part, fc.constantFrom('"""', "'''"), (source, quotes) => {
+        const count = Math.ceil(11_000 / source.length);
+        const { a: decoded } = tomlFile.read(`a = ${quotes}${source}${quotes}`) as { a: string };
+        expect(tomlFile.read(`a = ${quotes}${source.repeat(count)}${quotes}`)).toEqual({ a: decoded.repeat(count) });
+      }),
+      { numRuns: 40 },
+    );
+  });
 });

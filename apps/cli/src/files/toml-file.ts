@@ -1,6 +1,6 @@
 import { isJsonObject } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { editToml, lineOfToml, readToml, writeToml } from '@config-guardian/values/formats';
+import { editToml, indexTomlLines, readToml, writeToml } from '@config-guardian/values/formats';
 import type { FileFormat } from './file-format';
 import { cannotEditInPlaceMessage, FormatError, parsesTo, withFormatErrors } from './file-format';
 
@@ -21,7 +21,7 @@ export const tomlFile: FileFormat = {
     if (!parsesTo(tomlFile, edited, value)) throw new FormatError(cannotEditInPlaceMessage);
     return edited;
   },
-  lineOf: (text, tokens) => withFormatErrors(() => lineOfToml(text, tokens)),
+  indexLines: (text) => withFormatErrors(() => indexTomlLines(text)),
 };
 
 function rejectEmpty(value: JsonValue): void {

@@ -1,13 +1,13 @@
-import type { Document, Node } from 'yaml';
 import { isMap, isPair, isScalar, isSeq, parseDocument } from 'yaml';
 import { readYaml, YamlSyntaxError, yamlText } from '@config-guardian/values/yaml';
 import { isSameJsonValue } from '@config-guardian/values';
 import type { FileFormat } from './file-format';
-import { lineAt, FormatError, cannotEditInPlaceMessage, parsesTo } from './file-format';
+import { FormatError, cannotEditInPlaceMessage, parsesTo } from './file-format';
 import { editYaml } from './yaml-edits';
+import { indexYamlLines } from './yaml-lines';
 
-/** The failsafe schema leaves all scalars as strings. */
-const parseOptions = { schema: 'failsafe', merge: true, uniqueKeys: true, prettyErrors: false } as const;
+/** The failsafe schema leaves all scalars as strings. The check for duplicate keys takes quadratic time. */
+const parseOptions = { schema: 'failsafe', merge: true, uniqueKeys: false, prettyErrors: false } as const;
 
 /**
  * YAML with comments, anchors and merge keys. Syntax that other parsers interpret differently is rejected with its line
@@ -35,15 +35,7 @@ export const yamlFile: FileFormat = {
     }
     throw new FormatError(cannotEditInPlaceMessage);
   },
-  lineOf(text, tokens) {
-    const document = parse(splitEmptyDocument(text)[0]);
-    for (let length = tokens.length; length > 0; length--) {
-      const { key, node } = locate(document, tokens.slice(0, length));
-      const offset = (key ?? node)?.range?.[0];
-      if (offset !== undefined) return lineAt(text, offset);
-    }
-    return lineAt(text, document.contents?.range?.[0] ?? 0);
-  },
+  indexLines: indexYamlLines,
 };
 
 /** Splits off a final `---` that only comments follow, because the `yaml` package rejects it as a second document. */
@@ -51,13 +43,6 @@ function splitEmptyDocument(text: string): readonly [document: string, emptyDocu
   const start = [...text.matchAll(/^---(?=\s|$)/gm)].at(-1)?.index ?? text.length;
   const hasContent = /^(?!\.\.\.(?:\s|$))[ \t]*[^\s#]/m.test(text.slice(start + '---'.length));
   return hasContent ? [text, ''] : [text.slice(0, start), text.slice(start)];
-}
-
-function parse(text: string): Document.Parsed {
-  const document = parseDocument(text, parseOptions);
-  const [error] = document.errors;
-  if (error) throw new FormatError(`${error.message.replace(/[.]$/, '')}.`, lineAt(text, error.pos[0]));
-  return document;
 }
 
 /**
@@ -73,22 +58,4 @@ function endsInBlock(text: string): boolean {
   }
   if (!isScalar(node) || node.range?.[1] !== text.length) return false;
   return node.type?.startsWith('BLOCK') === true && String(node.value).endsWith('\n');
-}
-
-interface NodeLocation {
-  readonly key?: Node;
-  readonly node?: Node;
-}
-
-function locate(document: Document.Parsed, tokens: readonly string[]): NodeLocation {
-  let location: NodeLocation = document.contents === null ? {} : { node: document.contents };
-  for (const token of tokens) location = findChild(location.node, token);
-  return location;
-}
-
-function findChild(parent: Node | undefined, token: string): NodeLocation {
-  if (isSeq(parent)) return { node: parent.items[Number(token)] as Node };
-  if (!isMap(parent)) return {};
-  const pair = parent.items.find(({ key }) => isScalar(key) && String(key.value) === token);
-  return { key: pair?.key as Node, node: pair?.value as Node };
 }

@@ -36,7 +36,7 @@ export function renderAfterIndicator(indicator: ':' | '-', value: JsonValue, col
 
 /** Renders a whole document, ending with a line break. */
 export function renderDocument(value: JsonValue, { allowsBlockScalars, ...style }: Style): string {
-  const document = parseDocument(yamlText(value), { schema: 'failsafe' });
+  const document = parseDocument(yamlText(value), { schema: 'failsafe', uniqueKeys: false });
   if (!allowsBlockScalars) quoteBlocks(document);
   return escapeLegacyLineBreaks(document.toString({ lineWidth: 0, ...style }));
 }
@@ -52,7 +52,7 @@ function quoteBlocks(document: Document): void {
 /** Renders a value in flow style on one line. */
 export function renderFlow(value: JsonValue): string {
   if (isScalarValue(value) || isEmpty(value)) return renderScalar(value, 'PLAIN', true);
-  const document = parseDocument(yamlText(value), { schema: 'failsafe' });
+  const document = parseDocument(yamlText(value), { schema: 'failsafe', uniqueKeys: false });
   // Block scalars are not allowed in flow style.
   quoteBlocks(document);
   const options = { lineWidth: 0, collectionStyle: 'flow', flowCollectionPadding: false } as const;

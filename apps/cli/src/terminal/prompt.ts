@@ -1,11 +1,11 @@
 import { closeSync, openSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
-import { buffer } from 'node:stream/consumers';
 import { decodeDocument } from '@config-guardian/values/formats';
 import { setTimeout as wait } from 'node:timers/promises';
 import { ReadStream } from 'node:tty';
 import { abortCommand } from './command-error';
+import { inputLimits, readStandardInput } from './input-limit';
 import { escapeControls, printMessage } from './terminal-text';
 
 interface PromptOptions {
@@ -99,7 +99,8 @@ export async function requireConfirmation(question: string, description: readonl
 
 /** Reads the first line of standard input. */
 export async function readLine(): Promise<string> {
-  const bytes = await buffer(process.stdin);
+  const bytes = await readStandardInput(inputLimits.value);
+  if (!bytes) abortCommand('failed', `Standard input ${inputLimits.value.problem}`);
   try {
     return decodeDocument(bytes).text.split(/\r?\n/)[0] ?? '';
   } catch {

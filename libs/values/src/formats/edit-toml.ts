@@ -35,9 +35,14 @@ export function editToml(text: string, value: JsonValue): string {
   return editor.result();
 }
 
-/** Returns the line of the value at a path, or of its nearest existing parent. */
-export function lineOfToml(text: string, tokens: readonly string[]): number {
-  let definition = findDefinitions(parseToml(text), text);
+/** Parses the text once. The result returns the line of the value at a path, or of its nearest existing parent. */
+export function indexTomlLines(text: string): (tokens: readonly string[]) => number {
+  const root = findDefinitions(parseToml(text), text);
+  return (tokens) => lineOf(root, tokens);
+}
+
+function lineOf(root: Definition, tokens: readonly string[]): number {
+  let definition = root;
   for (const [depth, token] of tokens.entries()) {
     if (definition.pair) return locateInline(definition.pair.value, tokens.slice(depth)).loc.start.line;
     const child = definition.children.get(token);

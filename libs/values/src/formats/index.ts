@@ -1,6 +1,6 @@
 export { decodeDocument, decodeProperties, decodeText, isLatin1 } from './decode-text';
 export type { DecodedText } from './decode-text';
-export { editToml, lineOfToml } from './edit-toml';
+export { editToml, indexTomlLines } from './edit-toml';
 export { FileFormatError } from './file-format-error';
 export type { FileWarning } from './file-format-error';
 export { fieldsWithReferences, withKeptReferences, withoutReferences } from './kept-references';

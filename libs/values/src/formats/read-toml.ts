@@ -1,23 +1,23 @@
 import type { AST } from 'toml-eslint-parser';
-import { ParseError, parseTOML } from 'toml-eslint-parser';
+import { ParseError } from 'toml-eslint-parser';
 import type { JsonObject, JsonValue } from '../json/json-value';
 import { getOwnField, setOwnField } from '../json/json-value';
 import { parseStored } from '../json/parse-json';
 import { formatCodePoint } from '../json/syntax-hints';
 import { FileFormatError } from './file-format-error';
+import { maxFileDepth, tooDeepMessage } from './file-limits';
+import { commentOrString, parseWithLongStrings } from './long-toml-strings';
 
 /** Reads TOML 1.0 or 1.1. Dates and times become strings as written, and numbers keep every digit. */
 export const readToml = (text: string): JsonObject => valueOfDocument(parseToml(text));
 
 export function parseToml(text: string): AST.TOMLTopLevelTable {
   try {
-    return parseTOML(text, { tomlVersion: '1.1' }).body[0];
+    return parseWithLongStrings(text).body[0];
   } catch (error) {
-    // The parser overflows the stack, because it passes all characters of a string as arguments of one call.
+    // Both overflow the parser's stack.
     if (error instanceof RangeError)
-      throw new FileFormatError(
-        'The file has a string of more than about 100,000 characters, or is nested too deeply. Store it as text, or convert it to JSON.',
-      );
+      throw new FileFormatError(`${tooDeepMessage}. Or it has a number with more than about 100,000 digits.`);
     if (!(error instanceof ParseError)) throw error;
     // The character may be invisible, such as a no-break space.
     const [char = ''] = text.slice(error.index);
@@ -26,7 +26,6 @@ export function parseToml(text: string): AST.TOMLTopLevelTable {
   }
 }
 
-const commentOrString = /#.*|"{3}(?:\\[^]|[^\\])*?"{3,5}|'{3}[^]*?'{3,5}|"(?:\\.|[^"\\\n])*"|'[^'\n]*'/g;
 const loneCarriageReturn = /\r(?!\n)/;
 
 /** Rejects a lone CR in a string, unless all lines end in one. Normalizing the line endings would turn it into LF. */
@@ -53,9 +52,6 @@ export const namesOf = ({ keys }: AST.TOMLKey): string[] =>
   keys.map((key) => (key.type === 'TOMLBare' ? key.name : key.value));
 
 type Table = Record<string, JsonValue>;
-
-/** The limit is higher than the server's, so that the server reports a value that is nested too deeply. */
-const maxDepth = 1_000;
 
 export function valueOfDocument({ body }: AST.TOMLTopLevelTable): JsonObject {
   const root: Table = {};
@@ -89,7 +85,7 @@ function assign(table: Table, pairs: readonly AST.TOMLKeyValue[], depth: number)
 }
 
 function checkDepth(node: AST.TOMLNode, depth: number): void {
-  if (depth > maxDepth) throw new FileFormatError('The value is nested too deeply.', node.loc.start.line);
+  if (depth > maxFileDepth) throw new FileFormatError(`${tooDeepMessage}.`, node.loc.start.line);
 }
 
 function valueOfNode(node: AST.TOMLContentNode, depth: number): JsonValue {

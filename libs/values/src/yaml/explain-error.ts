@@ -1,4 +1,5 @@
 import { YAMLException } from 'js-yaml';
+import { tooDeepMessage } from '../formats/file-limits';
 import { describeMavenPlaceholder, findMavenPlaceholder } from '../text/maven-placeholder';
 import { specialSpaceInName } from '../text/special-spaces';
 import { YamlSyntaxError } from './yaml-syntax-error';
@@ -9,7 +10,7 @@ const rewordings: readonly (readonly [RegExp, string])[] = [
   [/^unexpected end of the \w+ within a \w+ quoted scalar/, 'An earlier quoted string is not closed'],
   [/^deficient indentation/, 'This line must be indented further than the key it belongs to'],
   [/^tab characters must not be used in indentation/, 'YAML must be indented with spaces, not tabs'],
-  [/^nesting exceeded/, 'The value is nested too deeply'],
+  [/^nesting exceeded/, tooDeepMessage],
 ];
 
 /** Markers that show that the text is not plain YAML. They are reported instead of the library's error. */
@@ -22,7 +23,7 @@ const misplacedSpace = /^(?:[ \t]*|[^"'\r\n]*[:-])(?:[^\P{Zs} ]|[\u200b\u2060\uf
 
 /** Converts the library's errors to `YamlSyntaxError`, and returns other errors unchanged. */
 export function toYamlError(error: unknown, text: string): unknown {
-  if (error instanceof RangeError) return new YamlSyntaxError('The value is nested too deeply', 1, 1);
+  if (error instanceof RangeError) return new YamlSyntaxError(tooDeepMessage, 1, 1);
   if (!(error instanceof YAMLException)) return error;
   for (const [pattern, message] of markers) {
     const match = pattern.exec(text);

@@ -1,11 +1,13 @@
 import type { AliasEvent, Event, MappingEvent, ScalarEvent, SequenceEvent } from 'js-yaml';
 import { EVENT_ID, getScalarValue, parseEvents, SCALAR_STYLE, YAMLException } from 'js-yaml';
+import { maxFileDepth, tooDeepMessage } from '../formats/file-limits';
 import { jsonText } from '../json/json-text';
 import type { JsonObject, JsonValue } from '../json/json-value';
 import { isJsonArray, isJsonObject, setOwnField } from '../json/json-value';
 import { yamlErrorAt, toYamlError } from './explain-error';
 import { indentFlows } from './indent-flows';
 import { AmbiguousScalar, keyOfPlain, valueOfPlain, valueOfTagged } from './plain-scalar';
+import { depthOptions } from './yaml-events';
 import { YamlSyntaxError } from './yaml-syntax-error';
 
 /** The value that an alias refers to. */
@@ -26,7 +28,6 @@ export interface YamlText {
   readonly anchors: ReadonlyMap<string, Anchor>;
 }
 
-const maxDepth = 1_000;
 /** The maximum size of a value with all aliases expanded. A few nested aliases could otherwise exhaust memory. */
 const maxExpandedLength = 16 * 1024 ** 2;
 
@@ -60,7 +61,7 @@ export const unsupportedTagMessage = 'is not supported in a config';
  * Almost any text parses this way, with its lines folded into one.
  */
 export function plainScalarSource(text: string): string | undefined {
-  const [, first] = parseEvents(text, { maxDepth });
+  const [, first] = parseEvents(text, depthOptions);
   if (first?.type !== EVENT_ID.SCALAR || first.style !== SCALAR_STYLE.PLAIN || first.tagStart >= 0) return undefined;
   return text.slice(first.valueStart, first.valueEnd);
 }
@@ -97,7 +98,7 @@ class YamlReader {
         `Some YAML parsers treat this character as a line break: write "${escape}" in double quotes`,
       );
     }
-    this.#events = parseEvents(text, { maxDepth });
+    this.#events = parseEvents(text, depthOptions);
   }
 
   read(): YamlText {
@@ -159,7 +160,7 @@ class YamlReader {
     this.#maxDepthSeen = Math.max(this.#maxDepthSeen, level - 1 + anchor.depth);
     if (this.#expandedLength > maxExpandedLength)
       this.#fail(`With its aliases expanded, the value is longer than ${maxExpandedLength} characters`);
-    if (this.#maxDepthSeen > maxDepth) this.#fail('With its aliases expanded, the value is nested too deeply');
+    if (this.#maxDepthSeen > maxFileDepth) this.#fail('With its aliases expanded, the value is nested too deeply');
     return anchor.value;
   }
 
@@ -172,6 +173,7 @@ class YamlReader {
   #readValue(event: ScalarEvent | SequenceEvent | MappingEvent, level: number): JsonValue {
     if (event.type === EVENT_ID.SCALAR) return this.#readScalar(event, valueOfPlain);
     this.#offset = event.start;
+    if (level > maxFileDepth) this.#fail(tooDeepMessage);
     this.#expandedLength += 2;
     this.#maxDepthSeen = Math.max(this.#maxDepthSeen, level);
     const isSequence = event.type === EVENT_ID.SEQUENCE;

@@ -3,6 +3,7 @@ import type { Document } from 'js-yaml';
 import { RawNumber } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
 import { isPortableNumber, isPortableString } from './plain-scalar';
+import { depthOptions } from './yaml-events';
 
 const floatTag = 'tag:yaml.org,2002:float';
 
@@ -17,6 +18,7 @@ const numberTag = defineScalarTag(floatTag, {
 const disabledIntTag = defineScalarTag('tag:yaml.org,2002:int', { resolve: () => NOT_RESOLVED, identify: () => false });
 
 const options = {
+  ...depthOptions,
   schema: DUMP_SCHEMA.withTags(disabledIntTag, numberTag),
   // No aliases and no line folding, so that a line diff shows what changed.
   noRefs: true,

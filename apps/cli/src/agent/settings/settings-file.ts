@@ -16,8 +16,8 @@ const projectOptions: readonly OptionName[] = ['url', 'apiKeyFile', 'keys', 'opt
 /** Reads the options in the config file. The entries of `projects` are flattened to `projects/0/url` and so on. */
 export function readOptionsFile(path: string): RawOptions {
   const { text, value } = readSettings(path);
-  const describeSource = (tokens: readonly string[]): string =>
-    `${path}:${yamlFile.lineOf(text, tokens)}: ${tokens.at(-1)}`;
+  const findLine = yamlFile.indexLines(text);
+  const describeSource = (tokens: readonly string[]): string => `${path}:${findLine(tokens)}: ${tokens.at(-1)}`;
   const options: Record<string, RawOption> = {};
   const collect = (fields: JsonObject, names: readonly string[], parentPath: readonly string[]): void => {
     for (const [name, field] of Object.entries(fields)) {
@@ -25,7 +25,7 @@ export function readOptionsFile(path: string): RawOptions {
       if (!names.includes(name))
         abortCommand(
           'failed',
-          `${path}:${yamlFile.lineOf(text, tokens)}: unknown option ${name}. Valid options: ${names.join(', ')}.`,
+          `${path}:${findLine(tokens)}: unknown option ${name}. Valid options: ${names.join(', ')}.`,
         );
       options[tokens.join('/')] = { value: field, source: describeSource(tokens) };
     }
@@ -35,7 +35,7 @@ export function readOptionsFile(path: string): RawOptions {
   for (const [n, entry] of (isJsonArray(consulKeys?.value) ? consulKeys.value : []).entries())
     options[`consulKeys/${n}`] = {
       value: entry,
-      source: `${path}:${yamlFile.lineOf(text, ['consulKeys', String(n)])}: consulKeys`,
+      source: `${path}:${findLine(['consulKeys', String(n)])}: consulKeys`,
     };
   const { projects } = options;
   if (!projects) return options;

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -25,6 +25,7 @@ import { exitCodes, abortCommand } from '../../terminal/command-error';
 import { hangingIndent, printMessage, terminalText, toLines } from '../../terminal/terminal-text';
 import { fileFormats, readConfigFile } from '../../files/file-formats';
 import { decodeFile } from '../../files/file-text';
+import { readConfigBytes, readInput } from '../../files/input-file';
 import { FormatError } from '../../files/file-format';
 import { replaceFile } from '../../files/replace-file';
 import { systemErrorReason } from '../../files/system-error';
@@ -102,7 +103,7 @@ async function editText(session: EditSession, text: string): Promise<string> {
   for (;;) {
     await runEditor(context.env, file);
     const outcome = await collectEditErrors(file, async () => {
-      const { value } = readConfigFile(file, readFileSync(file), 'text');
+      const { value } = readConfigFile(file, readConfigBytes(file), 'text');
       const edited = typeof original.content === 'string' ? value : { $template: value };
       await saveEdit(session, edited);
     });
@@ -134,7 +135,7 @@ async function editValues(session: EditSession): Promise<string> {
     header.push(...errors.map(({ message, line }) => (line ? `Line ${line + headerHeight}: ${message}` : message)));
     writeForEditor(file, terminalText(header.map((line) => `${commentPrefix} ${line}`)) + body);
     await runEditor(context.env, file);
-    const lines = decodeFile(readFileSync(file)).text.split('\n');
+    const lines = decodeFile(await readInput(file)).text.split('\n');
     const firstBodyLine = lines.findIndex((line) => !line.startsWith(commentPrefix));
     const editedBody = lines.slice(Math.max(firstBodyLine, 0)).join('\n');
     if (editedBody === body && errors.length > 0)

@@ -1,5 +1,3 @@
-import { readFile as readFileBytes } from 'node:fs/promises';
-import { buffer } from 'node:stream/consumers';
 import type { FormatName, JsonValue } from '@config-guardian/values';
 import { formatOfFileName, specialSpaceInName, textOf, placeholderNames } from '@config-guardian/values';
 import { findEnvReferences, parseEnv } from '@config-guardian/values/formats';
@@ -8,10 +6,10 @@ import type { ExpandOptions } from '../shared/expand-options';
 import { abortCommand } from '../../terminal/command-error';
 import { printMessage, toLines } from '../../terminal/terminal-text';
 import type { FileValue } from '../../files/file-formats';
-import { decodeConfigFile, fileFormats, readConfigFile, textAdvice } from '../../files/file-formats';
+import { createLineFinder, decodeConfigFile, fileFormats, readConfigFile, textAdvice } from '../../files/file-formats';
 import { FormatError } from '../../files/file-format';
+import { describeInput, readInput } from '../../files/input-file';
 import { findLostSyntax } from '../../files/lost-syntax';
-import { systemErrorReason } from '../../files/system-error';
 
 export interface InputValue extends FileValue {
   /** Set if the file is read as text only because of its name. */
@@ -64,10 +62,8 @@ function readArgument(text: string | undefined, format: FormatName | undefined, 
 
 async function readFile(file: string, options: ReadOptions): Promise<InputValue> {
   const { format, replacesText } = options;
-  const name = file === '-' ? 'standard input' : file;
-  const bytes = await (file === '-' ? buffer(process.stdin) : readFileBytes(file)).catch((error: unknown) =>
-    abortCommand('failed', `Cannot read ${name}: ${systemErrorReason(error as Error)}.`),
-  );
+  const name = describeInput(file);
+  const bytes = await readInput(file);
   const hasUnknownFormat = file !== '-' && (format ?? formatOfFileName(file)) === undefined;
   const isText = hasUnknownFormat && !holdsEncodedText(name, bytes) && (await replacesText?.());
   return parseFile(name, bytes, isText ? 'text' : format, options);
@@ -95,8 +91,8 @@ function parseFile(
     const { value, isUntyped, format, warnings } = readConfigFile(name, bytes, requestedFormat, expand);
     for (const { line, message } of warnings) printMessage(`Warning: ${atLine(line)}: ${message}`);
     if (format === 'text') return { value, isUntyped, isImpliedText: requestedFormat === undefined };
-    const locate = (tokens: readonly string[]): string =>
-      atLine(fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens));
+    const findLine = createLineFinder(format, bytes);
+    const locate = (tokens: readonly string[]): string => atLine(findLine(tokens));
     const describeLostSyntax = (): readonly string[] => {
       const losses = findLostSyntax(format, decodeConfigFile(format, bytes).text).join(', and ');
       if (losses === '') return [];

@@ -1,16 +1,12 @@
-import { readFile } from 'node:fs/promises';
-import { buffer } from 'node:stream/consumers';
 import { abortCommand } from '../../terminal/command-error';
+import { inputLimits } from '../../terminal/input-limit';
 import { FormatError } from '../../files/file-format';
 import { decodeFile } from '../../files/file-text';
-import { systemErrorReason } from '../../files/system-error';
+import { describeInput, readInput } from '../../files/input-file';
 
 /** Reads another system's export from a file, or from standard input for `-`. Errors name the file and the line. */
 export async function readExport<Result>(file: string, parse: (text: string) => Result): Promise<Result> {
-  const name = file === '-' ? 'standard input' : file;
-  const bytes = await (file === '-' ? buffer(process.stdin) : readFile(file)).catch((error: unknown) =>
-    abortCommand('failed', `Cannot read ${name}: ${systemErrorReason(error as Error)}.`),
-  );
+  const bytes = await readInput(file, inputLimits.export);
   try {
     const { text } = decodeFile(bytes);
     if (text.trim() === '')
@@ -18,7 +14,7 @@ export async function readExport<Result>(file: string, parse: (text: string) => 
     return parse(text);
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
-    return abortCommand('differs', error.describeAt(name));
+    return abortCommand('differs', error.describeAt(describeInput(file)));
   }
 }
 

@@ -1,9 +1,10 @@
-import { readFile } from 'node:fs/promises';
-import { buffer, text } from 'node:stream/consumers';
+import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import type { Command } from 'commander';
 import { parseStored } from '@config-guardian/values';
+import { readInput } from '../../files/input-file';
 import { abortCommand } from '../../terminal/command-error';
+import { inputLimits } from '../../terminal/input-limit';
 import type { Context } from '../shared/command';
 import { defineCommand, withContext } from '../shared/command';
 
@@ -22,7 +23,7 @@ export const apiCommand = (): Command =>
 async function callApi({ api, out }: Context, path: string, { method, input }: Options): Promise<void> {
   // Any other text could extend the server's host name, and send the token elsewhere.
   if (!path.startsWith('/v1/')) abortCommand('failed', 'The path must start with /v1/, for example /v1/cluster.');
-  const body = input === undefined ? undefined : await (input === '-' ? buffer(process.stdin) : readFile(input));
+  const body = input === undefined ? undefined : await readInput(input, inputLimits.requestBody);
   const isGzip = body?.[0] === 0x1f && body[1] === 0x8b;
   const headers = { Accept: '*/*', ...(isGzip && { 'Content-Type': 'application/gzip' }) };
   const response = await api.open({ method: method ?? (body ? 'POST' : 'GET'), path, headers, body });

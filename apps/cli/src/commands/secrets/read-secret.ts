@@ -1,11 +1,9 @@
-import { readFileSync } from 'node:fs';
-import { buffer } from 'node:stream/consumers';
 import { describeOuterWhitespace } from '@config-guardian/values';
 import { decodeDocument } from '@config-guardian/values/formats';
 import { promptFor } from '../../terminal/prompt';
 import type { Output } from '../shared/output';
 import { abortCommand } from '../../terminal/command-error';
-import { systemErrorReason } from '../../files/system-error';
+import { readInput } from '../../files/input-file';
 
 /** Reads a secret's value from a file, from standard input, or from a hidden prompt. */
 export async function readSecret(name: string, file: string | undefined, out: Output): Promise<string> {
@@ -21,12 +19,12 @@ export async function readSecret(name: string, file: string | undefined, out: Ou
 }
 
 async function readValue(name: string, file: string | undefined, out: Output): Promise<string> {
-  if (file !== undefined) return requireNonEmpty(decodeText(readBytes(file), file, out), `${file} is empty.`);
+  if (file !== undefined) return requireNonEmpty(decodeText(await readInput(file), file, out), `${file} is empty.`);
   if (process.stdin.isTTY === true) {
     const enteredValue = await promptFor(`Value of ${name}`, { option: 'standard input or --file', isSecret: true });
     return requireNonEmpty(enteredValue, 'No value was entered.');
   }
-  const pipedValue = decodeText(await buffer(process.stdin), 'The piped value', out);
+  const pipedValue = decodeText(await readInput('-'), 'The piped value', out);
   // Strip the line break that `echo` adds to a single line. Keep the final line break of a multi-line value, because
   // an SSH key does not load without it.
   return requireNonEmpty(pipedValue.replace(/^([^\n]*?)\r?\n$/, '$1'), 'Standard input is empty.');
@@ -34,14 +32,6 @@ async function readValue(name: string, file: string | undefined, out: Output): P
 
 const requireNonEmpty = (value: string, reason: string): string =>
   value === '' ? abortCommand('failed', `${reason} Nothing was changed.`) : value;
-
-function readBytes(file: string): Buffer {
-  try {
-    return readFileSync(file);
-  } catch (error) {
-    return abortCommand('failed', `Cannot read ${file}: ${systemErrorReason(error as Error)}.`);
-  }
-}
 
 function decodeText(bytes: Buffer, source: string, out: Output): string {
   try {

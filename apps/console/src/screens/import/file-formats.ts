@@ -1,4 +1,4 @@
-import { formatOfFileName } from '@config-guardian/values';
+import { formatOfFileName, maxFileMiB } from '@config-guardian/values';
 import type { ImportedFile, ImportFormat } from './read-file';
 
 const formatLabels: Readonly<Record<ImportFormat, string>> = {
@@ -16,9 +16,6 @@ export const formatOptions = [
   { value: '', label: 'Select a format', disabled: true },
   ...Object.entries(formatLabels).map(([value, label]) => ({ value, label })),
 ];
-
-/** Far above the size of a config. It only keeps a wrongly chosen file from freezing the page. */
-const maxFileMiB = 16;
 
 export function impliedFormat(fileName: string): ImportFormat | undefined {
   const format = formatOfFileName(fileName);

@@ -1,6 +1,7 @@
 import {
   jsonText,
   MalformedJson,
+  maxFileDepth,
   parseJson,
   parseStored,
   UnrepresentableJson,
@@ -116,7 +117,9 @@ const stringOrTrailingComma = /("[^"\\]*(?:\\.[^"\\]*)*")|,(?=\s*[}\]])(?<![[{,]
 const blankOut = (match: string, string: string | undefined): string => string ?? match.replace(/[^\n]/g, ' ');
 
 const readJsonWithComments = (text: string): JsonValue =>
-  parseJson(text.replace(stringOrComment, blankOut).replace(stringOrTrailingComma, blankOut), { maxDepth: 1_000 });
+  parseJson(text.replace(stringOrComment, blankOut).replace(stringOrTrailingComma, blankOut), {
+    maxDepth: maxFileDepth,
+  });
 
 /** YAML reads almost any other text as one string, and joins its lines with spaces. */
 function readUnfoldedYaml(text: string): JsonValue {

@@ -7,7 +7,8 @@ import { errorMessage, isDirectWriteError } from '../../../api/policy-errors';
 import type { ChangesetItem } from '../../change-requests/open-request';
 import { abortCommand, nothingChanged } from '../../../terminal/command-error';
 import { findSchema } from '../../configs/find-schema';
-import { decodeConfigFile, fileFormats } from '../../../files/file-formats';
+import type { LineFinder } from '../../../files/file-format';
+import { createLineFinder } from '../../../files/file-formats';
 import { yamlFile } from '../../../files/yaml-file';
 import { inferredTypeHint, isTypeError } from '../../shared/type-hint';
 import { missingSecretHint, missingSecretHints } from '../../shared/missing-secrets';
@@ -104,7 +105,8 @@ function hasProposedSchema({ path, name, key }: LocalConfig): boolean {
 }
 
 function describeErrors(errors: readonly InputError[], steps: readonly Step[], targetFlags: string): readonly string[] {
-  const descriptions = errors.map((error) => describeError(error, steps, targetFlags));
+  const lineFinders = new Map<LocalConfig, LineFinder>();
+  const descriptions = errors.map((error) => describeError(error, steps, targetFlags, lineFinders));
   const lines = descriptions.map(({ text }) => text);
   if (descriptions.some(({ isSchemaSuspect }) => isSchemaSuspect)) lines.push(inferredTypeHint('PROJECT.KEY'));
   return [...lines, ...missingSecretHints(errors, targetFlags), nothingChanged];
@@ -114,6 +116,7 @@ function describeError(
   error: InputError,
   steps: readonly Step[],
   targetFlags: string,
+  lineFinders: Map<LocalConfig, LineFinder>,
 ): { readonly text: string; readonly isSchemaSuspect?: boolean } {
   const pointer = error.pointer ?? '';
   const message = errorMessage(error);
@@ -123,7 +126,9 @@ function describeError(
   if (step === undefined) return { text: `${pointer} ${message}` };
   if (step.kind === 'delete') return { text: `${step.remote.key} ${message}` };
   if (itemField !== 'content') return { text: `${step.local.path}: ${message}` };
-  const text = `${describeLocation(step.local, tokens)} ${message}`;
+  const findLine = lineFinders.get(step.local) ?? createLineFinder(step.local.format, step.local.bytes);
+  lineFinders.set(step.local, findLine);
+  const text = `${describeLocation(step.local, tokens, findLine)} ${message}`;
   if (!isTypeError(error)) return { text };
   // In a project without secrets, the server leaves {"$secret": ...} unresolved, which shows up as a type error.
   const secret = referencedSecretName(valueAt(step.local.value, tokens));
@@ -131,10 +136,9 @@ function describeError(
   return { text: `${text}, because its secret is missing. ${missingSecretHint(secret, targetFlags)}` };
 }
 
-function describeLocation({ path, format, bytes }: LocalConfig, tokens: readonly string[]): string {
+function describeLocation({ path, format }: LocalConfig, tokens: readonly string[], findLine: LineFinder): string {
   // A text file is validated as one string, so its errors have no line.
   if (format === 'text') return `${path}: The text`;
   const subject = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
-  const line = fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens);
-  return `${path}:${line}: ${subject}`;
+  return `${path}:${findLine(tokens)}: ${subject}`;
 }

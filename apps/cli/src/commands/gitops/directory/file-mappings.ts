@@ -92,7 +92,7 @@ export class FileMappings {
   }
 
   lineOf(name: string): number {
-    return yamlFile.lineOf(this.text, [name]);
+    return yamlFile.indexLines(this.text)([name]);
   }
 
   /** Returns the config files among the names at the top of the directory, followed by all mapped files. */
@@ -132,7 +132,7 @@ export class FileMappings {
   }
 
   #fail(yamlPath: readonly string[], message: string): never {
-    throw new FormatError(message, yamlFile.lineOf(this.text, yamlPath));
+    throw new FormatError(message, yamlFile.indexLines(this.text)(yamlPath));
   }
 
   /** Runs `work`. If it throws a `FormatError`, adds that to `errors` and returns undefined. */
@@ -155,7 +155,7 @@ const hasOnlyComments = (text: string): boolean =>
 function readEntries(text: string): JsonObject {
   const entries = hasOnlyComments(text) ? {} : yamlFile.read(text);
   if (isJsonObject(entries)) return entries;
-  const line = yamlFile.lineOf(text, []);
+  const line = yamlFile.indexLines(text)([]);
   throw new FormatError('Expected one entry per file, such as "nginx.conf: { format: text }".', line);
 }
 

@@ -1,6 +1,6 @@
 // Reads the config files of a directory. A file gets its key from its name (app.json holds the config app), unless an
 // entry in `.files.yaml` maps the file to a key (`isMapped`).
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import {
@@ -15,6 +15,7 @@ import { abortCommand } from '../../../terminal/command-error';
 import { quoteForShell } from '../../../terminal/shell-quoting';
 import { FormatError } from '../../../files/file-format';
 import { type Expand, readConfigFile } from '../../../files/file-formats';
+import { readConfigBytes } from '../../../files/input-file';
 import { resolveLinkTarget } from '../../../files/link-target';
 import { systemErrorReason } from '../../../files/system-error';
 import { type FileMapping, isAllowedPath, mappingsFileName, readMappings } from './file-mappings';
@@ -139,7 +140,7 @@ export function readFiles(directory: string, keys: readonly string[], expand?: E
       invalidFiles.push({ ...file, message: `${path}: ${duplicatePath} defines the same config. Remove one of them.` });
     pathsByKey.set(key, path);
     try {
-      const bytes = readFileSync(path);
+      const bytes = readConfigBytes(path);
       configs.set(key, { ...file, bytes, ...parseConfigFile(file, bytes, expand) });
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type JsonValue, chooseSchemaName, formatCount, isSameJsonValue, inferSchema } from '@config-guardian/values';
 import { guessTypes } from '@config-guardian/values/formats';
@@ -8,6 +8,7 @@ import type { Context } from '../../shared/command';
 import { abortCommand } from '../../../terminal/command-error';
 import { FormatError } from '../../../files/file-format';
 import { readConfigFile } from '../../../files/file-formats';
+import { readConfigBytes } from '../../../files/input-file';
 import type { Project } from '../../../api/find-project';
 import { offerAnyJsonSchema } from '../../configs/any-json-schema';
 import { type CreatedSchema, deleteUnusedSchema, findSchemaOwner } from '../../configs/inferred-schema';
@@ -165,7 +166,7 @@ function readProposal(directory: string, path: string): JsonValue {
   const problem = describeBadTarget(directory, path);
   if (problem !== undefined) abortCommand('differs', `${path} ${problem}`);
   try {
-    return readConfigFile(path, readFileSync(path), 'json').value;
+    return readConfigFile(path, readConfigBytes(path), 'json').value;
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
     return abortCommand('differs', error.describeAt(path));

@@ -27,7 +27,7 @@ export function parseConsulExport(text: string): readonly ConsulPair[] {
   const keys = new Set<string>();
   return entries.map((entry, position) => {
     const fail = (field: string, problem: string): never => {
-      throw new FormatError(`Entry ${position + 1} ${problem}`, jsonFile.lineOf(text, [String(position), field]));
+      throw new FormatError(`Entry ${position + 1} ${problem}`, jsonFile.indexLines(text)([String(position), field]));
     };
     if (!isJsonObject(entry)) return fail('', 'must be an object with key, flags and value.');
     const fieldOf = (name: string): JsonValue | undefined =>

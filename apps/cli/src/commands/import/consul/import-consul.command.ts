@@ -96,7 +96,7 @@ function parseSettings(text: string): ConsulMap {
     if (!(error instanceof InvalidConsulMap)) throw error;
     throw new FormatError(
       `consulKeys: ${error.message}`,
-      yamlFile.lineOf(text, ['consulKeys', String(error.position)]),
+      yamlFile.indexLines(text)(['consulKeys', String(error.position)]),
     );
   }
 }

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import type { ImportNote } from '../import-result';
 
-interface ListedFile {
+export interface ListedFile {
   /** Relative to the root, with forward slashes. */
   readonly path: string;
 }

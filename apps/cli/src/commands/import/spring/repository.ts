@@ -1,9 +1,12 @@
 // Finds the files of a config repository, and the order in which Spring Cloud Config Server loads them.
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import { abortCommand } from '../../../terminal/command-error';
+import { FormatError } from '../../../files/file-format';
+import { readConfigBytes } from '../../../files/input-file';
 import { importFolderName } from '../../gitops/plan/proposed-schemas';
 import type { ImportNote } from '../import-result';
+import type { ListedFile } from './application-files';
 import { isClassPath, omitApplicationFiles } from './application-files';
 
 /** A folder in which the server looks for files. */
@@ -53,7 +56,9 @@ export function readRepository(directory: string, searchPaths: readonly string[]
   const searched = findLocations(allFiles, searchPaths, notes);
   const isSearched = (path: string): boolean =>
     searched.some(({ folder }) => folder !== '' && folder === folderOf(path));
-  const files = omitApplicationFiles(root, allFiles, isSearched, notes);
+  const files = omitApplicationFiles(root, allFiles, isSearched, notes).flatMap(({ path }) =>
+    readUnlessTooLarge(root, path, notes),
+  );
   // Spring Boot also searches the folder `config` of a class path.
   const addsConfig = isClassPath(root) && !searched.some(({ folder }) => folder === 'config');
   const locations: readonly Location[] = addsConfig ? [...searched, { folder: 'config' }] : searched;
@@ -81,7 +86,7 @@ const rankOf = ({ stem, path }: PropertyFile): number =>
 
 const folderOf = (path: string): string => posix.parse(path).dir;
 
-function listFiles(root: string, folder: string, notes: ImportNote[]): readonly RepositoryFile[] {
+function listFiles(root: string, folder: string, notes: ImportNote[]): readonly ListedFile[] {
   const entries = readdirSync(join(root, folder), { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
   return entries.flatMap((entry) => {
     const path = posix.join(folder, entry.name);
@@ -95,16 +100,26 @@ function listFiles(root: string, folder: string, notes: ImportNote[]): readonly 
     if (entry.isDirectory()) return listFiles(root, path, notes);
     // A link in a cloned repository must not copy a file from elsewhere on this machine.
     if (existsSync(fullPath) && realpathSync(fullPath).startsWith(root + sep) && statSync(fullPath).isFile())
-      return [{ path, bytes: readFileSync(fullPath) }];
+      return [{ path }];
     const message = 'It is neither a file nor a link to a file in the repository. Replace it with a copy.';
     notes.push({ kind: 'skipped', subject: path, message });
     return [];
   });
 }
 
+function readUnlessTooLarge(root: string, path: string, notes: ImportNote[]): readonly RepositoryFile[] {
+  try {
+    return [{ path, bytes: readConfigBytes(join(root, path)) }];
+  } catch (error) {
+    if (!(error instanceof FormatError)) throw error;
+    notes.push({ kind: 'skipped', subject: path, message: error.message });
+    return [];
+  }
+}
+
 /** The root comes first, as in the server's git backend. */
 function findLocations(
-  files: readonly RepositoryFile[],
+  files: readonly ListedFile[],
   searchPaths: readonly string[],
   notes: ImportNote[],
 ): readonly Location[] {

@@ -16,7 +16,8 @@ export function writeWithComments(
     if (isMap(node))
       for (const { key, value } of node.items) if (isScalar(key)) visit(childName(name, String(key.value)), key, value);
   };
-  if (comments.length > 0) visit('', undefined, parseDocument(text, { schema: 'failsafe' }).contents);
+  if (comments.length > 0)
+    visit('', undefined, parseDocument(text, { schema: 'failsafe', uniqueKeys: false }).contents);
   // A parent has no line of its own if it is part of a dotted name.
   const offsetOf = (name: string): number =>
     lineStarts.get(name) ?? [...lineStarts].find(([other]) => other.startsWith(`${name}.`))?.[1] ?? 0;
