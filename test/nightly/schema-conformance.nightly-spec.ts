@@ -132,7 +132,7 @@ describeUnless(withoutSuite, 'the official JSON Schema test suite', () => {
       for (const { file, group } of groupsOf(draft)) {
         const linked = linkOrSkip(inDraft(group.schema, draft), stored);
         if (linked?.engine !== 'ajv') continue;
-        const withAjv = compileWithAjv(linked.resources);
+        const withAjv = compileWithAjv(linked.resources, linked.canInlineReferences);
         const withHyperjump = await compileWithHyperjump(linked.resources);
         for (const { data, description } of group.tests) {
           compared++;

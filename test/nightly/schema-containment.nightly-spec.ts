@@ -98,7 +98,7 @@ describe('containment of hostile schemas', () => {
     const properties = Object.fromEntries(
       Array.from({ length: 60_000 }, (_, index) => [`p${index}`, { pattern: `^x${index}`, minLength: index }]),
     );
-    expect(await codeOf(small.inspect({ properties }, new Map()))).toBe('schema-invalid');
+    expect(await codeOf(small.inspect({ properties }, new Map(), { isStored: true }))).toBe('schema-invalid');
     expect((await small.validate(bundle({ pattern: 'x' }), 'x')).valid).toBe(true);
     await small.close();
   });
@@ -108,7 +108,9 @@ describe('containment of hostile schemas', () => {
     const properties = Object.fromEntries(
       Array.from({ length: 20_000 }, (_, index) => [`p${index}`, { type: 'object', required: ['a', 'b'] }]),
     );
-    const error = await strictValidator.inspect({ properties }, new Map()).catch((reason: unknown) => reason);
+    const error = await strictValidator
+      .inspect({ properties }, new Map(), { isStored: true })
+      .catch((reason: unknown) => reason);
     expect(error).toMatchObject({
       code: 'schema-invalid',
       detail: { detail: 'Schema compilation was aborted: it exceeded 20 ms of CPU time.' },

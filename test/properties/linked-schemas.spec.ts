@@ -73,7 +73,7 @@ describe('a linked schema', () => {
         const schema = schemaOf(draft, chain, lastType);
         const { engine, resources } = linkSchema({ text: JSON.stringify(schema), sources: [], isTrusted: false });
         engines.add(engine);
-        const linked = engine === 'ajv' ? compileWithAjv(resources) : await compileWithHyperjump(resources);
+        const linked = engine === 'ajv' ? compileWithAjv(resources, true) : await compileWithHyperjump(resources);
         // As the reference, let the library resolve all references itself.
         const plain = await compileWithHyperjump([{ uri: 'https://example.com/root', draft, schema }]);
         expect(contents.filter((value) => linked(value, 0).valid)).toEqual(

@@ -135,7 +135,8 @@ describe('Ajv and Hyperjump', () => {
       fc.property(schemaIn(draft), fc.array(content, { minLength: 4, maxLength: 8 }), async (schema, contents) => {
         const linked = linkOrUndefined(schema);
         if (linked?.engine !== 'ajv') return;
-        const withAjv = compileWithAjv(linked.resources);
+        // Only large schemas are compiled without inlining, so alternate between both ways.
+        const withAjv = compileWithAjv(linked.resources, contents.length % 2 === 0);
         const withHyperjump = await compileWithHyperjump(linked.resources);
         for (const value of contents) {
           const [one, other] = [withAjv(value, 1000), withHyperjump(value, 1000)];

@@ -1,5 +1,4 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { Deadline } from '../../common/deadline';
 import { createHash } from 'node:crypto';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
@@ -15,6 +14,7 @@ import type { SchemaEntity } from './schema.entity';
 import type { SchemaVersionRef } from './schema.rules';
 import { closureOf, requireFreeUri, requireUnreferenced, versionOf } from './schema.rules';
 import { metaSchemaText } from './validation/meta-schemas';
+import type { InspectOptions } from './validation/schema-validator';
 import { SchemaValidator } from './validation/schema-validator';
 import type {
   SchemaInspection,
@@ -79,11 +79,12 @@ export class SchemaChecks {
   async requireStorable(
     content: JsonValue,
     replaced: SchemaEntity | null,
-    { candidates, deadline }: { readonly candidates?: SchemaCandidates; readonly deadline?: Deadline } = {},
+    { candidates, ...callerOptions }: InspectOptions & { readonly candidates?: SchemaCandidates } = {},
   ): Promise<InspectedSchema> {
     const { state } = this.consensus;
+    const options = { isStored: replaced?.content === canonicalText(content), ...callerOptions };
     let catalogue = new SchemaCatalogue(state, candidates);
-    let inspection = await this.inspect(content, catalogue, deadline);
+    let inspection = await this.inspect(content, catalogue, options);
     const { schemaUri } = inspection;
     requireUsableUri(schemaUri);
     requireFreeUri(state, schemaUri, replaced?.id);
@@ -97,7 +98,7 @@ export class SchemaChecks {
         state,
         candidatesOf([candidateOf(replaced.id, previousUri, canonicalText(content))]),
       );
-      inspection = await this.inspect(content, catalogue, deadline);
+      inspection = await this.inspect(content, catalogue, options);
     }
     const references = catalogue.idsOf(inspection.references.filter((uri) => uri !== schemaUri));
     const closure = catalogue.versionsOf(inspection.closure);
@@ -108,9 +109,9 @@ export class SchemaChecks {
   /** Returns the warnings of a stored schema, or none if one of its references has been deleted. */
   async warningsOf(content: JsonValue): Promise<readonly ValidationError[]> {
     try {
-      return (await this.validator.inspect(content, new SchemaCatalogue(this.consensus.state))).warnings.map(
-        withContentPointer,
-      );
+      const catalogue = new SchemaCatalogue(this.consensus.state);
+      const { warnings } = await this.validator.inspect(content, catalogue, { isStored: true });
+      return warnings.map(withContentPointer);
     } catch (error) {
       if (error instanceof Rejected && error.code === 'schema-invalid') return [];
       throw error;
@@ -131,9 +132,9 @@ export class SchemaChecks {
     return closure;
   }
 
-  async inspect(content: JsonValue, catalogue: StoredSchemas, deadline?: Deadline): Promise<SchemaInspection> {
+  async inspect(content: JsonValue, catalogue: StoredSchemas, options: InspectOptions): Promise<SchemaInspection> {
     try {
-      return await this.validator.inspect(content, catalogue, deadline);
+      return await this.validator.inspect(content, catalogue, options);
     } catch (error) {
       if (!(error instanceof Rejected) || error.detail.errors === undefined) throw error;
       throw new Rejected(error.code, { ...error.detail, errors: error.detail.errors.map(withContentPointer) });

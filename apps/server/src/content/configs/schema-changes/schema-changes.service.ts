@@ -75,8 +75,9 @@ export class SchemaChangesService {
     context: RequestContext,
   ): Promise<Omit<Impact, 'brokenCount'> & Pick<WrittenSchema, 'warnings'> & { readonly hasMoreBreaks?: true }> {
     const schema = requireSchema(this.consensus.state, schemaId);
+    const text = this.checks.schemaText(content);
     const inspected = await this.checks.requireStorable(content, schema);
-    const affected = await this.impacts.findAffected(schema, this.checks.schemaText(content), inspected);
+    const affected = await this.impacts.findAffected(schema, text, inspected);
     const visibility = this.#visibilityFor(context, { content, inspected, affected });
     const { breaks, brokenCount, checked, hidden } = await this.impacts.checkAll(
       affected,
@@ -181,7 +182,7 @@ export class SchemaChangesService {
       const { deletion, row } = requireRestorable(state, schemas, schemaId, { at, missing: 'schema-not-found' });
       const content = parseStored(row.content);
       requireRestorableNames(state, name ?? deletion.name, declaredUri(content));
-      const { schemaUri, references, closure } = await this.checks.requireStorable(content, null);
+      const { schemaUri, references, closure } = await this.checks.requireStorable(content, null, { isStored: true });
       return { schemaId, ...(name !== undefined && { name }), version: row.version, schemaUri, references, closure };
     };
     const { result } = await validateAndPropose(this.consensus, restoreSchema, prepare, context);

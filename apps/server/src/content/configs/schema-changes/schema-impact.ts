@@ -234,7 +234,7 @@ export class SchemaImpact {
 
   async #referencesOf(dependent: SchemaEntity, catalogue: SchemaCatalogue) {
     try {
-      return (await this.checks.inspect(parseStored(dependent.content), catalogue)).closure;
+      return (await this.checks.inspect(parseStored(dependent.content), catalogue, { isStored: true })).closure;
     } catch (error) {
       if (!(error instanceof Rejected && error.code === 'schema-invalid')) throw error;
       const { name, id } = dependent;

@@ -17,7 +17,7 @@ export type Validate = (content: JsonValue, maxErrors: number) => ValidationResu
 
 const regExp = Object.assign((pattern: string) => compilePattern(pattern), { code: 'compilePattern' });
 
-const options: Options = {
+const sharedOptions: Options = {
   strict: false,
   allErrors: true,
   verbose: true,
@@ -27,15 +27,18 @@ const options: Options = {
   meta: false,
   addUsedSchema: false,
   logger: false,
+  // These two keep the generated code small. `explainAjvErrors` writes the messages.
+  messages: false,
+  loopRequired: 10,
   code: { regExp, optimize: false },
 };
 
-const ajvFactories: Record<Draft, () => Ajv> = {
-  'draft-04': () => new AjvDraft04(options) as Ajv,
-  'draft-06': () => new Ajv(options),
-  'draft-07': () => new Ajv(options),
-  '2019-09': () => new Ajv2019(options),
-  '2020-12': () => new Ajv2020(options),
+const ajvFactories: Record<Draft, (options: Options) => Ajv> = {
+  'draft-04': (options) => new AjvDraft04(options) as Ajv,
+  'draft-06': (options) => new Ajv(options),
+  'draft-07': (options) => new Ajv(options),
+  '2019-09': (options) => new Ajv2019(options),
+  '2020-12': (options) => new Ajv2020(options),
 };
 
 /**
@@ -48,8 +51,7 @@ export const uniqueItemsKeyword: FuncKeywordDefinition = {
   compile: (unique: boolean) => (items: JsonValue[]) => !unique || hasUniqueItems(items),
 };
 
-const customKeywords: readonly KeywordDefinition[] = [
-  ...alternativeKeywords,
+const functionKeywords: readonly FuncKeywordDefinition[] = [
   { keyword: 'enum', compile: (keys: string[]) => createEnumCheck(keys) },
   { keyword: 'const', compile: (key: string) => createEnumCheck([key]) },
   { keyword: 'multipleOf', type: 'number', compile: (divisor: number | string) => isMultipleOf(divisor) },
@@ -60,6 +62,12 @@ const customKeywords: readonly KeywordDefinition[] = [
       createLimitCheck(keyword, limit, parent[numberKeywords[keyword].exclusive ?? ''] === true),
   })),
   uniqueItemsKeyword,
+];
+
+const customKeywords: readonly KeywordDefinition[] = [
+  ...alternativeKeywords,
+  // The functions return only a boolean, so Ajv need not generate code that collects their errors.
+  ...functionKeywords.map((definition) => ({ ...definition, errors: false })),
 ];
 
 /**
@@ -74,10 +82,10 @@ const fastScopeRefs: Ajv['scope']['scopeRefs'] = (scope, values = {}) => {
 };
 
 /** Compiles linked resources of a single draft. The first resource is the root. */
-export function compileWithAjv(resources: readonly LinkedResource[]): Validate {
+export function compileWithAjv(resources: readonly LinkedResource[], canInlineReferences: boolean): Validate {
   const root = resources[0];
   if (!root) throw new Error('there is no schema to compile');
-  const ajv = ajvFactories[root.draft]();
+  const ajv = ajvFactories[root.draft]({ ...sharedOptions, inlineRefs: canInlineReferences });
   ajv.scope.scopeRefs = fastScopeRefs;
   for (const definition of customKeywords) ajv.removeKeyword(String(definition.keyword)).addKeyword(definition);
   for (const name of formatNames) {

@@ -55,7 +55,8 @@ function compileIfCheap({ root, references }: SchemaBundle): CheapSchema | false
   resetStandIns();
   try {
     const linked = linkSchema({ text: root.text, sources: references, isTrusted: true });
-    return linked.cost < maxWork && { validate: compileWithAjv(linked.resources), cost: linked.cost };
+    const { cost, resources, canInlineReferences } = linked;
+    return cost < maxWork && { validate: compileWithAjv(resources, canInlineReferences), cost };
   } catch (error) {
     // The worker will hit the same error and report it, so that errors do not depend on which path was taken.
     if (error instanceof Rejected || error instanceof MissingSchemas || error instanceof Error) return false;

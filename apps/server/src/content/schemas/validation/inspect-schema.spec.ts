@@ -1,6 +1,8 @@
 import type { JsonValue } from '@config-guardian/values';
 import { isNightly } from '../../../../../../test/support/runner/cases';
 import { Rejected } from '../../../common/problems/rejected';
+import { linkSchema } from './schema-compiler';
+import type { SchemaSize } from './schema-size';
 import { SchemaValidator } from './schema-validator';
 import type { SchemaBundle, SchemaSource, ValidationError } from './validation.types';
 
@@ -16,6 +18,9 @@ function stored(...schemas: { $id: string }[]): Map<string, SchemaSource> {
     schemas.map((schema) => [schema.$id, { key: `${schema.$id}@1`, uri: schema.$id, text: JSON.stringify(schema) }]),
   );
 }
+
+const measure = (schema: JsonValue): SchemaSize =>
+  linkSchema({ text: JSON.stringify(schema), sources: [], isTrusted: true });
 
 async function rejectionOf(
   promise: Promise<unknown>,
@@ -47,6 +52,38 @@ describe('SchemaValidator.inspect', () => {
       references: [],
       closure: [],
       warnings: [],
+    });
+  });
+
+  describe('the limit on keywords', () => {
+    const fields = (count: number, schema: JsonValue): JsonValue => ({
+      properties: Object.fromEntries(Array.from({ length: count }, (_, n) => [`field${n}`, schema])),
+    });
+
+    it('counts the keywords of referenced schemas, and rejects before compiling', async () => {
+      const large = {
+        $id: 'https://example.com/large',
+        ...(fields(5_000, { type: 'string', minLength: 1 }) as object),
+      };
+      const { code, detail } = await rejectionOf(validator.inspect({ $ref: large.$id }, stored(large)));
+      expect(code).toBe('schema-invalid');
+      expect(detail).toContain('has 10002 keywords, including the schemas that it references, but the limit is 10000');
+    });
+
+    it('counts neither annotations nor unused definitions', () => {
+      const schema = { $defs: { unused: fields(10_001, false) }, items: fields(2, { title: 't', type: 'string' }) };
+      expect(measure(schema)).toMatchObject({ keywordCount: 4 });
+    });
+
+    it('inlines references only while the generated code stays within the limit', () => {
+      const schema = (count: number) => ({
+        allOf: [fields(count, { $ref: '#/$defs/a' })],
+        $defs: { a: fields(99, false) },
+      });
+      expect([measure(schema(90)).canInlineReferences, measure(schema(110)).canInlineReferences]).toEqual([
+        true,
+        false,
+      ]);
     });
   });
 

@@ -9,12 +9,14 @@ import { LinkedSchemaWriter } from './linked-schema';
 import type { SchemaAnalysis } from './schema-analysis';
 import { analyzeSchema, findExcessiveRecursion } from './schema-analysis';
 import { SchemaLinker, schemaUriOf } from './schema-linker';
+import type { SchemaSize } from './schema-size';
+import { measureSchema } from './schema-size';
 import type { SchemaWarning } from './schema-warnings';
 import { schemaWarnings } from './schema-warnings';
 import type { Draft, SchemaSource, ValidationError } from './validation.types';
 
 /** A schema with all references resolved, ready for an engine to compile. */
-export interface LinkedSchema extends SchemaAnalysis {
+export interface LinkedSchema extends SchemaAnalysis, SchemaSize {
   readonly draft: Draft;
   readonly schemaUri: string | null;
   /** The root resource comes first. */
@@ -62,6 +64,7 @@ export function linkSchema({ text, sources, isTrusted }: LinkRequest): LinkedSch
   }
   return {
     ...analyzeSchema(root, linker.resources, nodes),
+    ...measureSchema(root),
     draft: root.resource.dialect.draft,
     schemaUri: schemaUriOf(document),
     resources: new LinkedSchemaWriter(linker.resources).write(),

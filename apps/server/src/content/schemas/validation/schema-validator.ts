@@ -32,6 +32,12 @@ export interface ValidatorOptions {
   readonly maxHeapMb: number;
 }
 
+export interface InspectOptions {
+  readonly deadline?: Deadline | undefined;
+  /** A stored schema is exempt from the limit on keywords, because it may predate that limit. */
+  readonly isStored?: boolean;
+}
+
 const defaults: ValidatorOptions = {
   workers: 2,
   compileLimitMs: 5000,
@@ -68,13 +74,15 @@ export class SchemaValidator {
    * its meta-schema, references an unknown schema, or cannot be compiled within the limits. Rejects with `overloaded`
    * if the machine is too busy to tell.
    */
-  async inspect(schema: JsonValue, stored: StoredSchemas, deadline?: Deadline): Promise<SchemaInspection> {
+  async inspect(schema: JsonValue, stored: StoredSchemas, options: InspectOptions = {}): Promise<SchemaInspection> {
+    const { deadline, isStored = false } = options;
     const text = canonicalText(schema);
     const sources = new Map<string, SchemaSource>();
     // The worker cannot access stored schemas, so it reports which schemas it lacks and receives them in the next
     // round.
     for (let round = 0; round < maxRounds; round++) {
-      const reply = await this.inspectOnce({ kind: 'inspect', text, sources: [...sources.values()] }, deadline);
+      const request = { kind: 'inspect', text, sources: [...sources.values()], isStored } as const;
+      const reply = await this.inspectOnce(request, deadline);
       if (reply.kind === 'inspected') {
         const { draft, schemaUri, references, closure, warnings } = reply;
         return { draft, schemaUri, references, closure, warnings };

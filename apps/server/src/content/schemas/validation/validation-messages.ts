@@ -8,6 +8,8 @@ export interface InspectRequest {
   readonly kind: 'inspect';
   readonly text: string;
   readonly sources: readonly SchemaSource[];
+  /** See `InspectOptions`. */
+  readonly isStored: boolean;
 }
 
 interface WithSchema {

@@ -1,5 +1,5 @@
 import { LRUCache } from 'lru-cache';
-import { Rejected } from '../../../common/problems/rejected';
+import { Rejected, reject } from '../../../common/problems/rejected';
 import { handleJobs } from '../../../common/threads/thread-messages';
 import { shorten } from '@config-guardian/values';
 import type { Validate } from './ajv-engine';
@@ -8,6 +8,7 @@ import { resetStandIns, parseForEngine } from './exact-numbers';
 import { compileWithHyperjump } from './hyperjump-engine';
 import type { LinkedSchema, LinkRequest } from './schema-compiler';
 import { compileOrReject, linkSchema, MissingSchemas, toRejectionDetail } from './schema-compiler';
+import { maxKeywords } from './schema-size';
 import type {
   InspectRequest,
   ValidateManyRequest,
@@ -34,7 +35,9 @@ const maxUriLength = 2_000;
 /** The first schema also compiles its meta-schema, which must not count towards the time limits of a job. */
 const warmUpSchema = '{"type":"object","properties":{"name":{"type":"string"}}}';
 
-void inspect({ kind: 'inspect', text: warmUpSchema, sources: [] }).then(() => handleJobs(handleRequest));
+void inspect({ kind: 'inspect', text: warmUpSchema, sources: [], isStored: false }).then(() =>
+  handleJobs(handleRequest),
+);
 
 async function handleRequest(request: ValidationRequest, nextPhase: () => void): Promise<ValidationReply> {
   resetStandIns();
@@ -54,8 +57,9 @@ async function handleRequest(request: ValidationRequest, nextPhase: () => void):
   }
 }
 
-async function inspect({ text, sources }: InspectRequest): Promise<ValidationReply> {
+async function inspect({ text, sources, isStored }: InspectRequest): Promise<ValidationReply> {
   const linked = linkSchema({ text, sources, isTrusted: false });
+  if (!isStored) requireWithinKeywordLimit(linked);
   await compile(linked);
   return {
     kind: 'inspected',
@@ -65,6 +69,14 @@ async function inspect({ text, sources }: InspectRequest): Promise<ValidationRep
     closure: linked.closure,
     warnings: linked.warnings,
   };
+}
+
+function requireWithinKeywordLimit({ keywordCount }: LinkedSchema): void {
+  if (keywordCount <= maxKeywords) return;
+  const message =
+    `has ${keywordCount} keywords, including the schemas that it references, but the limit is ${maxKeywords}. ` +
+    'Describe similar fields once, with additionalProperties or items, or split the config.';
+  reject('schema-invalid', { detail: `The schema ${message}`, errors: [{ pointer: '', keyword: '$schema', message }] });
 }
 
 async function validate(request: ValidateRequest, nextPhase: () => void): Promise<ValidationReply> {
@@ -117,7 +129,9 @@ function linkRequest({ root, references }: NonNullable<ValidateRequest['bundle']
 
 function compile(linked: LinkedSchema): Promise<Validate> {
   return compileOrReject(() =>
-    linked.engine === 'ajv' ? compileWithAjv(linked.resources) : compileWithHyperjump(linked.resources),
+    linked.engine === 'ajv'
+      ? compileWithAjv(linked.resources, linked.canInlineReferences)
+      : compileWithHyperjump(linked.resources),
   );
 }
 
