@@ -41,11 +41,18 @@ describe('peerAddresses', () => {
       ['1', 'env:1'],
       ['2', 'env:2'],
     ]);
-    expect(resolveAddresses({ configured, members: [row('2', 'row:2')] })).toEqual({ '1': 'env:1', '2': 'row:2' });
-    expect(resolveAddresses({ configured, members: [row('2', ''), row('3', '')] })).toEqual({
+    const sources = { configured, currentMembers: ['1#a', '2#a'] };
+    expect(resolveAddresses({ ...sources, members: [row('2', 'row:2')] })).toEqual({ '1': 'env:1', '2': 'row:2' });
+    expect(resolveAddresses({ ...sources, members: [row('2', ''), row('3', '')] })).toEqual({
       '1': 'env:1',
       '2': 'env:2',
     });
+  });
+
+  it.each([false, true])('dials no configured node of the former cluster (may have moved: %s)', (mayHaveMoved) => {
+    const configured = new Map([['2', 'env:2']]);
+    const sources = { configured, currentMembers: ['1#b', '4#a'], members: [row('4', 'env:2')], mayHaveMoved };
+    expect(resolveAddresses(sources)).toEqual({ '4': 'env:2' });
   });
 
   it('prefers the address from the latest handshake', () => {

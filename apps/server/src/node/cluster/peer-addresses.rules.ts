@@ -1,5 +1,5 @@
 import type { PeerIdentity } from '@config-guardian/raft-node';
-import { memberId } from '@config-guardian/raft-node';
+import { memberId, nodeOf } from '@config-guardian/raft-node';
 import type { ClusterMemberEntity } from './cluster-member.entity';
 
 export interface PeerSources {
@@ -33,13 +33,15 @@ export function removedPeers({
 /**
  * Returns the addresses of the other members. A node's own handshake takes precedence, then its replicated member row.
  * Configured addresses are used when nothing else is known, or when no member can be reached: all of them may have
- * moved, leaving no node to report the new addresses.
+ * moved, leaving no node to report the new addresses. A configured node that is not a member is never dialed: after a
+ * restore or recovery, CLUSTER_PEERS still lists the former cluster.
  */
 export function peerAddresses(sources: PeerSources): ReadonlyMap<string, string> {
-  const { members, seen, configured, mayHaveMoved } = sources;
+  const { members, currentMembers, seen, configured, mayHaveMoved } = sources;
   const removed = removedPeers(sources);
   const rows = new Map(members.map((member) => [member.nodeId, member]));
-  const addresses = new Map([...configured].filter(([nodeId]) => !rows.has(nodeId)));
+  const currentNodeIds = new Set(currentMembers.map(nodeOf));
+  const addresses = new Map([...configured].filter(([nodeId]) => currentNodeIds.has(nodeId) && !rows.has(nodeId)));
   for (const member of members) {
     const { nodeId, raftAddress } = member;
     if (removed.includes(idOf(member))) continue;
