@@ -10861,6 +10861,12 @@ paths:
           description: Restore even if this node lacks keys that the backup needs. Those secrets stay encrypted. Defaults to `false`.
           schema:
             type: boolean
+        - name: replacesCluster
+          required: false
+          in: query
+          description: Nodes of the backup's cluster stop serving when they reach the new cluster. Omit it for a drill. Not available with `CONSENSUS=database`. Defaults to `false`.
+          schema:
+            type: boolean
       requestBody:
         required: true
         content:
@@ -11241,6 +11247,15 @@ components:
           enum:
             - ok
             - unavailable
+        clusterId:
+          type: string
+          example: 1b4e28ba-2fa1-4d3b-a3f5-ef19b5a7633b
+          description: Equal on all nodes of a cluster. Absent until the node has opened its log.
+        clusterVersion:
+          type: integer
+          example: 10
+          description: The feature level that all members support. Absent until the node has loaded its state.
+          format: int64
         checks:
           $ref: "#/components/schemas/ChecksDto"
       required:
@@ -13383,6 +13398,11 @@ components:
         clusterId:
           type: string
           example: 1b4e28ba-2fa1-4d3b-a3f5-ef19b5a7633b
+        replacedClusterIds:
+          description: The clusters that this one replaced by a recovery or a restore, if any, most recent first.
+          type: array
+          items:
+            type: string
         nodeId:
           type: string
           example: node-1

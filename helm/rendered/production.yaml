@@ -3581,6 +3581,18 @@ spec:
             summary: 'The state of {{ $labels.instance }} differs from {{ $value }} other nodes at the same log index.'
             description: 'Nodes in the minority have stopped serving. If no majority agrees, all nodes have stopped.'
             runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardianstatediffers
+        - alert: ConfigGuardianTwoClusters
+          # Nodes that have stopped serving still count, because they must be emptied or shut down.
+          expr: |-
+            count by (namespace, service) (
+              count by (namespace, service, cluster_id) (config_guardian_cluster_info{job="config-guardian"})
+            ) > 1
+          labels:
+            severity: critical
+          annotations:
+            summary: 'The nodes of {{ $labels.namespace }}/{{ $labels.service }} belong to {{ $value }} different clusters.'
+            description: 'Old nodes have returned after a recovery or a restore. Any that still serve can give services outdated values.'
+            runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardiantwoclusters
         - alert: ConfigGuardianCannotDecrypt
           expr: config_guardian_undecryptable_values{job="config-guardian"} > 0
           for: 1m

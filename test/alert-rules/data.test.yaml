@@ -29,6 +29,28 @@ tests:
               summary: 'The state of b differs from 1 other nodes at the same log index.'
               description: 'Nodes in the minority have stopped serving. If no majority agrees, all nodes have stopped.'
               runbook_url: docs/runbook.md#configguardianstatediffers
+  - name: 'fires immediately for a second cluster ID, but not for a second release or another service'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_cluster_info{job="config-guardian",namespace="prod",service="cg",instance="a",cluster_id="new",version="1.0.0"}'
+        values: '1x20'
+      - series: 'config_guardian_cluster_info{job="config-guardian",namespace="prod",service="cg",instance="b",cluster_id="new",version="1.1.0"}'
+        values: '1x20'
+      - series: 'config_guardian_cluster_info{job="config-guardian",namespace="prod",service="cg",instance="c",cluster_id="old",version="1.0.0"}'
+        values: '_x5 1x15'
+      - series: 'config_guardian_cluster_info{job="config-guardian",namespace="prod",service="drill",instance="d",cluster_id="other",version="1.0.0"}'
+        values: '1x20'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: ConfigGuardianTwoClusters
+      - eval_time: 5m
+        alertname: ConfigGuardianTwoClusters
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, severity: critical }
+            exp_annotations:
+              summary: 'The nodes of prod/cg belong to 2 different clusters.'
+              description: 'Old nodes have returned after a recovery or a restore. Any that still serve can give services outdated values.'
+              runbook_url: docs/runbook.md#configguardiantwoclusters
   - name: 'fires only for the node that cannot decrypt'
     interval: 1m
     input_series:

@@ -9,6 +9,10 @@ tests:
     input_series:
       - series: 'config_guardian_mirror_lag_seconds{job="config-guardian",namespace="prod",service="cg",instance="a"}'
         values: '0x90'
+      - series: 'config_guardian_cluster_info{job="config-guardian",namespace="prod",service="cg",instance="a",cluster_id="one",version="1.0.0"}'
+        values: '1x90'
+      - series: 'config_guardian_cluster_info{job="config-guardian",namespace="prod",service="cg",instance="b",cluster_id="one",version="1.0.0"}'
+        values: '1x90'
       - series: 'config_guardian_webhooks_failing{job="config-guardian",namespace="prod",service="cg",instance="a"}'
         values: '0x90'
       - series: 'config_guardian_expiries_failing{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -160,6 +164,8 @@ tests:
         alertname: ConfigGuardianMemberLags
       - eval_time: 80m
         alertname: ConfigGuardianStateDiffers
+      - eval_time: 80m
+        alertname: ConfigGuardianTwoClusters
       - eval_time: 80m
         alertname: ConfigGuardianDatabaseDown
       - eval_time: 80m

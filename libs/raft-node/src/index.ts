@@ -19,6 +19,7 @@ export { DiskSpaceLow, DiskSpaceGuard } from './disk/disk-space-guard';
 export { IndexWaiters, Watermark } from './watermark';
 export { memberId, nodeOf } from '@config-guardian/raft';
 export type { Configuration, MemberChange, MembershipChange, MemberId } from '@config-guardian/raft';
+export { DurableFile } from './formation/durable-file';
 export { Formation, FormationError } from './formation/formation';
 export { decodeJson, encodeJson, formationMethods } from './formation/formation-messages';
 export { invitedMethod, ClusterJoiner, joinMethod, waitingMethod } from './formation/cluster-joiner';

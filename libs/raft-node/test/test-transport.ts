@@ -3,7 +3,7 @@ import { memberId } from '@config-guardian/raft';
 import { eventually } from '../../../test/support/common/eventually';
 import type { TcpTransportOptions } from '../src/transport/tcp-transport';
 import { TcpTransport } from '../src/transport/tcp-transport';
-import type { PeerIdentity, TransportHandlers } from '../src/transport/transport';
+import type { PeerIdentity, ReplacementNotice, TransportHandlers } from '../src/transport/transport';
 import type { TransportLimits } from '../src/transport/transport-limits';
 
 export type OnRequest = TransportHandlers['onRequest'];
@@ -33,6 +33,8 @@ export class TransportUnderTest {
   readonly senders: PeerIdentity[] = [];
   readonly unreachable: string[] = [];
   readonly peers: PeerIdentity[] = [];
+  readonly foreignPeers: PeerIdentity[] = [];
+  readonly replacements: ReplacementNotice[] = [];
   readonly log: string[] = [];
   probes = 0;
   onRequest: OnRequest = (method, body) => Promise.resolve(Buffer.concat([Buffer.from(`${method}:`), body]));
@@ -77,6 +79,8 @@ export class TransportUnderTest {
       onRequest: (method, body, from) => this.onRequest(method, body, from),
       onUnreachable: (nodeId) => this.unreachable.push(nodeId),
       onPeer: (peer) => this.peers.push(peer),
+      onForeignPeer: (peer) => this.foreignPeers.push(peer),
+      onReplaced: (notice) => this.replacements.push(notice),
     });
     return this;
   }

@@ -24,6 +24,7 @@ it('cluster remove shows the cluster and asks before it sends the request', asyn
 it('cluster status checks URLs without a login, and exits with 1 if one is not ready', async () => {
   const result = await shell.with({ CG_TOKEN: '' }, '', 'cluster', 'status', world.url, `${world.url}/wrong`);
   expect(result).toMatchObject({ code: 1, out: like(/\d is ready\.\n.*wrong is not ready\.\n {2}\S/) });
+  expect(result.out).toMatch(/^Cluster ID [\da-f-]{36}, cluster version \d+: http\S+\d$/m);
 });
 
 it('audit list shows a write of cg api, and reports when it omits records', async () => {

@@ -109,6 +109,11 @@ describe('replicas that share a database', () => {
     expect(response).toMatchObject({ status: 409, body: { code: 'replicas-come-and-go' } });
   });
 
+  it('refuse a restore that should stop the old nodes, because they have no peer connections', async () => {
+    const response = await one?.send('POST', '/v1/cluster/restore?replacesCluster=true');
+    expect(response).toMatchObject({ status: 400, body: { errors: [{ parameter: 'replacesCluster' }] } });
+  });
+
   it('transfer leadership to a named replica', async () => {
     for (const to of ['replica-2', 'replica-1']) {
       const cluster = await call<Cluster>(two, 'POST', '/v1/cluster/leader/transfer', { to });

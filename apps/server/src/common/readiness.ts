@@ -14,6 +14,11 @@ export class Readiness {
     return this.#closedReason ?? this.#startupReason ?? this.#suspendedReason;
   }
 
+  /** Why the node has stopped serving permanently, or null if it has not. */
+  get closedReason(): string | null {
+    return this.#closedReason;
+  }
+
   /** A draining node still serves, but sends its clients elsewhere: `/ready` fails, and connections are not reused. */
   get isDraining(): boolean {
     return this.#isDraining;
@@ -44,8 +49,8 @@ export class Readiness {
   }
 
   /**
-   * Stops serving permanently, because the node was removed from its cluster or its state is wrong. Returns true on the
-   * first call.
+   * Stops serving permanently, because the node was removed, its cluster was replaced, or its state is wrong. Returns
+   * true on the first call.
    */
   close(reason: string): boolean {
     const isFirst = this.#closedReason === null;

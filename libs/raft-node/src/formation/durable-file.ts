@@ -7,7 +7,12 @@ export class DurableFile<Content> {
 
   read(): Content | null {
     if (!existsSync(this.path)) return null;
-    return JSON.parse(readFileSync(this.path, 'utf8')) as Content;
+    const text = readFileSync(this.path, 'utf8');
+    try {
+      return JSON.parse(text) as Content;
+    } catch (error) {
+      throw new Error(`${this.path} is not valid JSON. Undo any edit of it, or replace this node.`, { cause: error });
+    }
   }
 
   write(content: Content): void {

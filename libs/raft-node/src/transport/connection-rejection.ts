@@ -12,6 +12,7 @@ export type RejectionReason =
   | 'malformed'
   | 'protocol'
   | 'removed'
+  | 'replaced'
   | 'secret'
   | 'silent'
   | 'slow'

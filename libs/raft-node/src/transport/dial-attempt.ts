@@ -11,10 +11,11 @@ import type { TransportTls } from './network';
 import { openSocket } from './network';
 import type { OpenSockets } from './open-sockets';
 import { ConnectionRejection } from './connection-rejection';
+import { OwnClusterReplaced } from './replaced-cluster';
 import { runHandshake } from './run-handshake';
 import type { TransportCounters } from './transport-counters';
 import type { TransportLimits } from './transport-limits';
-import type { PeerErrorCode } from './transport';
+import type { PeerErrorCode, ReplacementNotice } from './transport';
 import { PeerError } from './transport';
 
 /** The dependencies shared by all outbound connections. */
@@ -25,6 +26,7 @@ export interface DialContext {
   readonly tls: () => TransportTls | undefined;
   readonly lookup: LookupFunction | undefined;
   readonly sockets: OpenSockets;
+  readonly onReplaced: (notice: ReplacementNotice) => void;
 }
 
 export interface DialTarget {
@@ -80,8 +82,10 @@ export class DialAttempt {
         clearTimeout(this.handshakeTimer);
         this.resolve(new DialledSession(frameSocket, agreement, context.limits, context.counters));
       },
-      onFailure: (reason, rejection) =>
-        this.fail('refused', rejection?.message ?? describeHandshakeFailure(reason, context.tls())),
+      onFailure: (reason, rejection) => {
+        if (rejection instanceof OwnClusterReplaced) context.onReplaced(rejection.notice);
+        this.fail('refused', rejection?.message ?? describeHandshakeFailure(reason, context.tls()));
+      },
     });
   }
 

@@ -110,6 +110,27 @@ describe('handshake', () => {
     expect(() => deliver(caller, last)).toThrow(expect.objectContaining({ reason: 'secret' }));
   });
 
+  it('accepts no claim that its cluster was replaced from a recorded session', () => {
+    const successor = { ...party('node-2'), identity: { ...anIdentity('node-2', 'd'), replacedClusterIds: ['c'] } };
+    const [first, other] = [dialler(), acceptor(successor)];
+    const reply = deliver(other, first.begin()).send!;
+    const proof = deliver(other, deliver(first, reply).send!).send!;
+    expect(() => deliver(first, proof)).toThrow(expect.objectContaining({ reason: 'replaced' }));
+    const second = dialler();
+    deliver(second, reply);
+    expect(() => deliver(second, proof)).toThrow(expect.objectContaining({ reason: 'secret' }));
+  });
+
+  it.each([{ replacedClusterIds: 'c' }, { replacedClusterIds: [1] }, { successorId: 'd\nwarn' }])(
+    'rejects an identity with %j',
+    (fields) => {
+      const invalid = { ...party('node-1'), identity: { ...anIdentity('node-1'), ...fields } } as HandshakeParty;
+      expect(() => deliver(acceptor(), dialler(invalid).begin())).toThrow(
+        expect.objectContaining({ reason: 'malformed' }),
+      );
+    },
+  );
+
   it('rejects its own frames reflected back to it', () => {
     const caller = dialler(party('node-1'), null);
     const { send } = deliver(caller, caller.begin());

@@ -8,6 +8,7 @@ import { FRAME, encodeFrame } from './frame';
 import type { ConnectionLane, Hello, ProtocolRange } from './hello';
 import { agreeOnVersion, decodeHello, encodeHello, inSameCluster } from './hello';
 import { ConnectionRejection } from './connection-rejection';
+import { rejectReplacedCluster } from './replaced-cluster';
 import type { PeerIdentity } from './transport';
 
 /** Returns why this node cannot work with the peer's build, or undefined if it can. */
@@ -92,6 +93,8 @@ export class DiallerHandshake implements Handshake {
     expectFrame(type, FRAME.proof);
     const { hello, transcript } = this.received;
     findMatchingKey([key], 'acceptor', transcript, payload);
+    // This precedes the check of the node ID, because any node of the new cluster may have taken a peer's address.
+    rejectReplacedCluster(this.party.identity, hello.identity);
     if (this.expectedNodeId !== null && hello.identity.nodeId !== this.expectedNodeId) {
       throw new ConnectionRejection('identity', `the peer is ${hello.identity.nodeId}, not ${this.expectedNodeId}`);
     }
@@ -133,14 +136,17 @@ export class AcceptorHandshake implements Handshake {
     expectFrame(type, FRAME.proof);
     const { hello, transcript } = this.received;
     const key = findMatchingKey(this.party.keys, 'dialler', transcript, payload);
-    return sendOrReject(encodeFrame(FRAME.proof, key.proof('acceptor', transcript)), () => ({
-      agreement: {
-        ...negotiate(this.party, hello),
-        lane: hello.lane,
-        sendKey: key.sessionKey('acceptor', transcript),
-        receiveKey: key.sessionKey('dialler', transcript),
-      },
-    }));
+    return sendOrReject(encodeFrame(FRAME.proof, key.proof('acceptor', transcript)), () => {
+      rejectReplacedCluster(this.party.identity, hello.identity);
+      return {
+        agreement: {
+          ...negotiate(this.party, hello),
+          lane: hello.lane,
+          sendKey: key.sessionKey('acceptor', transcript),
+          receiveKey: key.sessionKey('dialler', transcript),
+        },
+      };
+    });
   }
 }
 

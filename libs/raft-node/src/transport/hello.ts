@@ -81,6 +81,10 @@ function parseIdentity(fields: Readonly<Record<string, unknown>>): PeerIdentity 
     apiAddress: requireString(fields.apiAddress, 'apiAddress'),
     version: requireString(fields.version, 'version'),
     clusterVersion: requireNonNegativeInteger(fields.clusterVersion, 'clusterVersion'),
+    ...(fields.replacedClusterIds !== undefined && {
+      replacedClusterIds: requireStrings(fields.replacedClusterIds, 'replacedClusterIds'),
+    }),
+    ...(fields.successorId !== undefined && { successorId: requireString(fields.successorId, 'successorId') }),
   };
 }
 
@@ -108,6 +112,11 @@ function requireObject(value: unknown, name: string): Readonly<Record<string, un
 function requireString(value: unknown, name: string): string {
   if (typeof value !== 'string' || value.length > 512 || /[\p{Cc}\p{Zl}\p{Zp}]/u.test(value)) throw malformed(name);
   return value;
+}
+
+function requireStrings(value: unknown, name: string): readonly string[] {
+  if (!Array.isArray(value)) throw malformed(name);
+  return value.map((item) => requireString(item, name));
 }
 
 function requireNonNegativeInteger(value: unknown, name: string): number {

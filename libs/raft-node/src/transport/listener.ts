@@ -11,8 +11,9 @@ import type { TransportTls } from './network';
 import { SOCKET_OPTIONS, tlsServerOptions } from './network';
 import type { OpenSockets } from './open-sockets';
 import { ConnectionRejection } from './connection-rejection';
+import { OwnClusterReplaced } from './replaced-cluster';
 import { runHandshake } from './run-handshake';
-import type { PeerIdentity } from './transport';
+import type { PeerIdentity, ReplacementNotice } from './transport';
 import type { TransportCounters } from './transport-counters';
 import type { TransportLimits } from './transport-limits';
 
@@ -24,6 +25,7 @@ export interface ListenerContext {
   readonly sockets: OpenSockets;
   readonly onHandshakeComplete: (socket: FrameSocket, agreement: Agreement) => void;
   readonly onForeignPeer: (peer: PeerIdentity) => void;
+  readonly onReplaced: (notice: ReplacementNotice) => void;
 }
 
 /** An inbound connection that has not completed its handshake. */
@@ -100,7 +102,7 @@ export class Listener {
     const remoteName = remoteNameOf(socket);
     const connection = this.pending.get(remoteName);
     if (connection === undefined) return void socket.destroy();
-    const { counters, party, onHandshakeComplete, onForeignPeer } = this.context;
+    const { counters, party, onHandshakeComplete, onForeignPeer, onReplaced } = this.context;
     connection.frameSocket = runHandshake(socket, new AcceptorHandshake(party()), counters, remoteName, {
       onAgreement: (frameSocket, agreement) => {
         this.removePending(remoteName);
@@ -109,6 +111,7 @@ export class Listener {
       onFailure: (_reason, rejection) => {
         this.removePending(remoteName);
         if (rejection?.foreignPeer) onForeignPeer(rejection.foreignPeer);
+        if (rejection instanceof OwnClusterReplaced) onReplaced(rejection.notice);
       },
     });
   }

@@ -15,7 +15,14 @@ import type { TransportTls } from './network';
 import { OpenSockets } from './open-sockets';
 import { withTimeout } from './peer-link';
 import { PeerTable } from './peer-table';
-import type { PeerIdentity, RequestOptions, Transport, TransportHandlers, TransportStats } from './transport';
+import type {
+  PeerIdentity,
+  ReplacementNotice,
+  RequestOptions,
+  Transport,
+  TransportHandlers,
+  TransportStats,
+} from './transport';
 import { PeerError } from './transport';
 import type { TransportLog } from './transport-counters';
 import { TransportCounters } from './transport-counters';
@@ -78,7 +85,8 @@ export class TcpTransport implements Transport {
       removedPeers: this.removedPeers,
       findIncompatibility,
     });
-    const sharedContext = { party, limits, counters: new TransportCounters(log), sockets: this.sockets };
+    const onReplaced = (notice: ReplacementNotice): void => this.handlers?.onReplaced?.(notice);
+    const sharedContext = { party, limits, counters: new TransportCounters(log), sockets: this.sockets, onReplaced };
     this.tls = tls;
     this.dialContext = { ...sharedContext, tls: () => this.tls, lookup };
     this.listener = new Listener({
@@ -102,7 +110,7 @@ export class TcpTransport implements Transport {
   }
 
   setPeers(addresses: ReadonlyMap<string, string>): void {
-    if (this.closePromise === null) this.peers.set(addresses);
+    if (this.closePromise === null && !this.isReplaced) this.peers.set(addresses);
   }
 
   /** Sets the removed members. Their connections are closed, and they may open only single-request connections. */
@@ -116,6 +124,7 @@ export class TcpTransport implements Transport {
   setIdentity(identity: PeerIdentity): void {
     if (this.closePromise !== null || isDeepStrictEqual(identity, this.identity)) return;
     this.identity = identity;
+    if (this.isReplaced) this.peers.set(new Map());
     this.peers.reconnect();
     for (const session of [...this.inboundSessions]) session.retire();
   }
@@ -145,6 +154,7 @@ export class TcpTransport implements Transport {
     { timeoutMs }: RequestOptions,
   ): Promise<{ readonly from: PeerIdentity; readonly body: Uint8Array }> {
     if (this.closePromise !== null) throw new PeerError('unreachable', 'this node is shutting down');
+    if (this.isReplaced) throw new PeerError('unreachable', "this node's cluster was replaced");
     const startedAt = performance.now();
     const attempt = new DialAttempt(this.dialContext, { address, lane: 'once', expectedNodeId: null });
     this.oneOffAttempts.add(attempt);
@@ -166,6 +176,10 @@ export class TcpTransport implements Transport {
   /** Flushes queued data, but closes within a short grace period even if a peer does not read it. */
   close(): Promise<void> {
     return (this.closePromise ??= this.closeAll());
+  }
+
+  private get isReplaced(): boolean {
+    return this.identity.successorId !== undefined;
   }
 
   private async closeAll(): Promise<void> {

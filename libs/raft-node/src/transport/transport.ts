@@ -14,6 +14,17 @@ export interface PeerIdentity {
   readonly version: string;
   /** The highest cluster version that the node's build supports. */
   readonly clusterVersion: number;
+  /** The clusters that the node's cluster replaced. Their nodes stop when they learn that. */
+  readonly replacedClusterIds?: readonly string[];
+  /** The cluster that replaced the node's own. Such a node opens no connections, and rejects all after the handshake. */
+  readonly successorId?: string;
+}
+
+/** An authenticated peer's report that this node's cluster was replaced. */
+export interface ReplacementNotice {
+  /** The ID of the cluster that replaced it. */
+  readonly successorId: string;
+  readonly from: PeerIdentity;
 }
 
 export interface TransportHandlers {
@@ -31,6 +42,8 @@ export interface TransportHandlers {
   onPeer(peer: PeerIdentity): void;
   /** Called when this node rejects a connection from a member of another cluster that has the same secret. */
   onForeignPeer?(peer: PeerIdentity): void;
+  /** Called after each handshake that shows that this node's cluster was replaced, whichever side connected. */
+  onReplaced?(notice: ReplacementNotice): void;
 }
 
 /** `bulk` has its own connection, so that large transfers do not delay appends and heartbeats. */

@@ -9,26 +9,29 @@ import type { Context } from '../shared/command';
 import { defineCommand, withContext } from '../shared/command';
 import type { Cluster } from './describe-cluster';
 import { describeCluster } from './describe-cluster';
+import type { CheckedNode } from './describe-nodes';
+import { clusterIdsOf, describeClusterIds, describeReadiness } from './describe-nodes';
 
 export const statusCommand = (): Command =>
   defineCommand('status', 'Show the leader and the health of each node. Exits with 1 if there is a problem', [
     'cg cluster status',
     'cg cluster status https://10.0.0.1:8443 https://10.0.0.2:8443',
   ])
-    .argument('[urls...]', 'Only run the readiness checks of these nodes, which needs no login and no leader')
+    .argument(
+      '[urls...]',
+      'Only check that these nodes are ready and in one cluster, which needs no login and no leader',
+    )
     .action(withContext(showStatus));
 
 async function showStatus(context: Context, urls: readonly string[]): Promise<void> {
   const hasUrls = urls.length > 0;
   const nodes = await Promise.all((hasUrls ? urls : [context.api.url]).map((url) => checkNode(context, url)));
-  const hasProblems = nodes.some(({ problems }) => problems.length > 0);
+  const hasProblems = nodes.some(({ problems }) => problems.length > 0) || clusterIdsOf(nodes).length > 1;
   const cluster = hasUrls || !nodes[0]?.isReachable ? null : await readCluster(context, hasProblems);
   context.out.object({ cluster, nodes }, [
     ...(cluster ? describeCluster(cluster) : []),
-    ...nodes.flatMap(({ url, isReady, problems }) => [
-      `${url} is ${isReady ? 'ready' : 'not ready'}.`,
-      ...problems.map((problem) => `  ${problem}`),
-    ]),
+    ...nodes.flatMap(describeReadiness),
+    ...(cluster ? [] : describeClusterIds(nodes)),
   ]);
   if (cluster?.clockWarning) process.exitCode = exitCodes.differs;
   if (!hasProblems && !cluster?.members.some((member) => nodeHealthOf(member, cluster) !== 'healthy')) return;
@@ -39,15 +42,22 @@ async function showStatus(context: Context, urls: readonly string[]): Promise<vo
 }
 
 /** Uses the session's TLS files, but sends no token. */
-async function checkNode({ env, sessions, profile }: Context, url: string) {
+async function checkNode({ env, sessions, profile }: Context, url: string): Promise<CheckedNode> {
   if (!/^https?:\/\/[^/]/i.test(url)) abortCommand('failed', `Expected a URL such as https://10.0.0.1:8443: ${url}`);
   const server = { ...sessions.get(profile), ...resolveServer(env, url) };
   try {
     const response = await sendRequest(server, { method: 'GET', path: '/ready', timeoutMs: 5_000 });
     if (!response.text.includes('"checks":')) throw new ApiError(response, url);
-    const { status, checks } = JSON.parse(response.text) as ApiSchemas['ReadinessDto'];
+    const { status, clusterId, clusterVersion, checks } = JSON.parse(response.text) as ApiSchemas['ReadinessDto'];
     const problems = Object.values(checks).flatMap((check) => (check.status === 'ok' ? [] : check.detail));
-    return { url, isReachable: true, isReady: status === 'ok', problems: [...new Set(problems)] };
+    return {
+      url,
+      isReachable: true,
+      isReady: status === 'ok',
+      clusterId,
+      clusterVersion,
+      problems: [...new Set(problems)],
+    };
   } catch (error) {
     return { url, isReachable: false, isReady: false, problems: [(error as Error).message] };
   }

@@ -16,7 +16,14 @@ function describeNodes(leaderId: string | null, ...nodes: readonly Partial<Membe
     encryption: { status: 'ok', detail: '', keys: [] },
     ...node,
   }));
-  return describeCluster({ nodeId: 'n0', leaderId, commitIndex: 900, clusterVersion: 5, members } as Cluster);
+  return describeCluster({
+    clusterId: 'c',
+    nodeId: 'n0',
+    leaderId,
+    commitIndex: 900,
+    clusterVersion: 5,
+    members,
+  } as Cluster);
 }
 
 describe('describeCluster', () => {
@@ -29,6 +36,7 @@ describe('describeCluster', () => {
       'n1    voter    unreachable   900    0.5.0    http://host',
       'n2    voter    behind        5      0.5.0    http://host',
       'n3    learner  key mismatch  900    0.5.0    http://host',
+      'Cluster ID c.',
       'Cluster version 5. Writes need 2 of 3 voters; reachable: 2.',
       'n3: Key "b" is missing.',
     ]);
@@ -36,7 +44,9 @@ describe('describeCluster', () => {
 
   it.each([null, 'n1'])('calls no node unreachable if the leader (%s) has not responded', (leaderId) => {
     const unknown = { matchIndex: null, lastContactMs: null };
-    expect(describeNodes(leaderId, unknown, unknown).join('\n')).toMatch(/(?:unknown.*\n.*){2}cannot reach a leader/);
+    expect(describeNodes(leaderId, unknown, unknown).join('\n')).toMatch(
+      /(?:unknown.*\n.*){2}\n.*cannot reach a leader/,
+    );
   });
 
   it.each([null, 'n0'])('points to PostgreSQL instead of a quorum if replicas share it (leader: %s)', (leaderId) => {

@@ -21,12 +21,18 @@ export function describeCluster(cluster: Cluster): readonly string[] {
   ]);
   return [
     ...formatTable([['NODE', 'ROLE', 'STATUS', 'INDEX', 'VERSION', 'URL'], ...rows]),
+    describeIdentity(cluster),
     `Cluster version ${cluster.clusterVersion}. ${describeAvailability(cluster)}`,
     ...(cluster.clockWarning ? [cluster.clockWarning] : []),
     ...cluster.members.flatMap(({ id, encryption }) =>
       encryption.status === 'mismatch' || encryption.status === 'cannot-decrypt' ? `${id}: ${encryption.detail}` : [],
     ),
   ];
+}
+
+function describeIdentity({ clusterId, replacedClusterIds }: Cluster): string {
+  if (replacedClusterIds === undefined) return `Cluster ID ${clusterId}.`;
+  return `Cluster ID ${clusterId}, which replaced ${replacedClusterIds.join(', ')}.`;
 }
 
 function describeAvailability(cluster: Cluster): string {

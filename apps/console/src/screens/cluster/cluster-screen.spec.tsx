@@ -5,7 +5,10 @@ import { mockApi, renderPage } from '../../../test/render-page';
 import { ClusterScreen } from './cluster-screen';
 
 function renderCluster(cluster: object): void {
-  mockApi({ 'GET /v1/cluster': { ...cluster, commitIndex: 1 }, 'GET /v1/auth/me': { isAdmin: true, roles: [] } });
+  mockApi({
+    'GET /v1/cluster': { clusterId: 'new', ...cluster, commitIndex: 1 },
+    'GET /v1/auth/me': { isAdmin: true, roles: [] },
+  });
   const router = createRouter({
     routeTree: createRootRoute({ component: ClusterScreen }),
     history: createMemoryHistory(),
@@ -38,6 +41,12 @@ describe('ClusterScreen', () => {
       expect.stringMatching(/key mismatchKey "2026" differs\.Make leader/),
       expect.stringMatching(/cannot decryptKey "2026" differs\.$/),
     ]);
+  });
+
+  it('shows the ID and version of the cluster, and the clusters that it replaced', async () => {
+    renderCluster({ members: [], leaderId: 'a', clusterVersion: 10, replacedClusterIds: ['old', 'older'] });
+    const { textContent } = await screen.findByText(/Cluster ID/);
+    expect(textContent).toBe('Cluster ID new, cluster version 10. It replaced old, older.');
   });
 
   it.each([

@@ -1,4 +1,4 @@
-import { Alert } from '@mantine/core';
+import { Alert, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { formatCount, nodeHealthOf } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
@@ -88,6 +88,17 @@ export function ClusterScreen() {
           </Table>
         )}
       </QueryView>
+      {data && (
+        <Text size="sm" c="dimmed" mt="md">
+          Cluster ID <UserText isCode>{data.clusterId}</UserText>, cluster version {data.clusterVersion}.
+          {data.replacedClusterIds && (
+            <>
+              {' '}
+              It replaced <UserText isCode>{data.replacedClusterIds.join(', ')}</UserText>.
+            </>
+          )}
+        </Text>
+      )}
     </Screen>
   );
 }

@@ -11,6 +11,7 @@ import { reject } from '../../common/problems/rejected';
 import { release } from '../../common/release';
 import { CommandRegistry } from '../../storage/consensus/command.registry';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { NodeDatabase } from '../../storage/database/node-database';
 import type { BackupHeader } from './backup-format';
 import { Spool } from '../../storage/consensus/spool';
@@ -29,6 +30,7 @@ export class BackupDownload {
     private readonly consensus: ConsensusService,
     private readonly registry: CommandRegistry,
     private readonly database: NodeDatabase,
+    private readonly network: PeerNetwork,
     private readonly spool: Spool,
     private readonly logger: PinoLogger,
   ) {}
@@ -67,7 +69,8 @@ export class BackupDownload {
   async #generateLines(): Promise<AsyncGenerator<string, void>> {
     const { clusterId, nodeId } = this.consensus.status();
     const spool = await this.spool.directory();
-    const origin = { clusterId, nodeId, release, takenAt: new Date().toISOString(), spool };
+    const { replacedClusterIds } = this.network.identity;
+    const origin = { clusterId, replacedClusterIds, nodeId, release, takenAt: new Date().toISOString(), spool };
     return writeBackup(this.database.dataSource, this.registry.tables, origin);
   }
 

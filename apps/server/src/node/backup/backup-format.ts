@@ -10,6 +10,8 @@ export interface BackupHeader extends SnapshotHeader {
   /** RFC 3339, UTC. */
   readonly takenAt: string;
   readonly clusterId: string;
+  /** The clusters that this cluster replaced, if any. Only a restore that replaces this cluster takes them over. */
+  readonly replacedClusterIds?: readonly string[] | undefined;
   readonly nodeId: string;
   /** The release that wrote the backup. */
   readonly release: string;

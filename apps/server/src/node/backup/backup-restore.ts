@@ -14,8 +14,9 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { InvalidBackupError } from './backup-format';
 import { requireEmptyCluster } from './empty-cluster.rules';
 import type { VerifiedBackup } from './restore-backup';
-import { withBackup } from './restore-backup';
+import { replaceClusterOf, withBackup } from './restore-backup';
 import { Spool } from '../../storage/consensus/spool';
+import { ClusterReplacement } from '../../storage/consensus/succession/cluster-replacement';
 import { Keyring } from '../../storage/encryption/keyring';
 import type { RestoredDto, RestoreQuery } from './backup.dto';
 
@@ -34,11 +35,14 @@ export class BackupRestore {
     private readonly registry: CommandRegistry,
     private readonly spool: Spool,
     private readonly keyring: Keyring,
+    private readonly replacement: ClusterReplacement,
     private readonly logger: PinoLogger,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'passwordPeppers'>,
   ) {}
 
-  async restore(request: Request, response: Response, { withoutSecrets = false }: RestoreQuery): Promise<RestoredDto> {
+  async restore(request: Request, response: Response, query: RestoreQuery): Promise<RestoredDto> {
+    const { withoutSecrets = false, replacesCluster = false } = query;
+    if (replacesCluster && this.consensus.sharesDatabase) rejectReplacesCluster();
     if (this.#isInProgress)
       reject('overloaded', { detail: 'A restore is already in progress on this node.', retryAfterSeconds: 5 });
     this.#requireEmpty();
@@ -63,7 +67,10 @@ export class BackupRestore {
           appliedIndex,
           sharesDatabase,
         },
-        (verifiedBackup) => this.#install(verifiedBackup, requestLogFields(request as ContextRequest)),
+        (verifiedBackup) => {
+          if (replacesCluster) replaceClusterOf(verifiedBackup, this.replacement.files);
+          return this.#install(verifiedBackup, requestLogFields(request as ContextRequest));
+        },
       );
     } catch (error) {
       if (error instanceof InvalidBackupError) reject('backup-invalid', toSentence(error.message));
@@ -101,6 +108,13 @@ export class BackupRestore {
     // Replicas that share a database detect the restore and reload, so they count as one node.
     requireEmptyCluster(state, sharesDatabase ? 1 : this.consensus.status().members.length);
   }
+}
+
+function rejectReplacesCluster(): never {
+  const message =
+    'is not available with CONSENSUS=database, whose replicas have no peer connections: omit it, and stop the old ' +
+    'nodes yourself';
+  return reject('validation-failed', { errors: [{ parameter: 'replacesCluster', message }] });
 }
 
 function requireGzip({ headers }: Request): void {

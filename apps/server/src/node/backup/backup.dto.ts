@@ -9,6 +9,16 @@ export class RestoreQuery {
   })
   @IsFlag()
   readonly withoutSecrets?: boolean;
+
+  @ApiPropertyOptional({
+    type: Boolean,
+    default: false,
+    description:
+      "Nodes of the backup's cluster stop serving when they reach the new cluster. Omit it for a drill. Not " +
+      'available with `CONSENSUS=database`.',
+  })
+  @IsFlag()
+  readonly replacesCluster?: boolean;
 }
 
 export class RestoredDto {

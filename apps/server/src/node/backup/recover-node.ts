@@ -40,6 +40,7 @@ export class NotRecoverable extends Error {
 export async function planRecovery(node: StoppedNode): Promise<Recovery> {
   const { log } = node;
   if (!log) throw new NotRecoverable('DATA_DIR contains no log: this node has never been a member of a cluster.');
+  requireNotReplaced(node, log.identity.clusterId);
   const { machine, stored } = await node.state();
   const otherNodeIds = node
     .membersOf(machine)
@@ -61,6 +62,16 @@ export async function planRecovery(node: StoppedNode): Promise<Recovery> {
   };
 }
 
+/** Recovering a cluster for the second time would create two new clusters, and neither would stop the other. */
+function requireNotReplaced({ replacementFiles }: StoppedNode, clusterId: string): void {
+  const successorId = replacementFiles.successorOf(clusterId);
+  if (successorId === undefined) return;
+  throw new NotRecoverable(
+    `Cluster ${clusterId} was already replaced by cluster ${successorId}. Empty this node, and add it to that ` +
+      `cluster. To use this node's data instead, first stop that cluster permanently and delete ${replacementFiles.stopPath}.`,
+  );
+}
+
 /** Makes the node the only member of a new cluster, keeping all of its data. Resolves with the new identity. */
 export async function recover(node: StoppedNode, { identity: formerIdentity }: Recovery): Promise<NodeIdentity> {
   const { identity, configuration } = singleNodeLog(node.nodeId);
@@ -69,6 +80,11 @@ export async function recover(node: StoppedNode, { identity: formerIdentity }: R
   const start = { ...position, index: startIndexOf(identity.clusterId, lastIndex) };
   const succession = { clusterId: formerIdentity.clusterId, succession: 'recovered', lastIndex } as const;
   const entries = [firstEntry(start, succession)];
+  const { replacementFiles } = node;
+  replacementFiles.recordReplacedClusters(identity.clusterId, [
+    formerIdentity.clusterId,
+    ...replacementFiles.clustersReplacedBy(formerIdentity.clusterId),
+  ]);
   await node.replace({ identity, configuration, after: start, entries }, () =>
     writeRecoveredState(node, state, { identity, start, membership: JSON.stringify(configuration) }),
   );

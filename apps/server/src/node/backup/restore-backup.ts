@@ -13,6 +13,7 @@ import type { NodeIdentity } from '../../storage/consensus/persister/meta';
 import { sharedOwner } from '../../storage/consensus/shared-database/shared-state';
 import { installSnapshot, InvalidSnapshotError } from '../../storage/consensus/snapshots/install-snapshot';
 import type { StateView } from '../../storage/consensus/state/state';
+import type { ReplacementFiles } from '../../storage/consensus/succession/replacement-files';
 import type { BackupHeader } from './backup-format';
 import type { Keyring } from '../../storage/encryption/keyring';
 import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
@@ -89,6 +90,11 @@ export async function withBackup<Result>(
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
+}
+
+/** Makes the new cluster stop the nodes of the backup's cluster, and of those that it replaced. Call it before `install`. */
+export function replaceClusterOf({ backup, newLog }: VerifiedBackup, files: ReplacementFiles): void {
+  files.recordReplacedClusters(newLog.identity.clusterId, [backup.clusterId, ...(backup.replacedClusterIds ?? [])]);
 }
 
 function describeMissingPeppers(state: StateView, peppers: readonly NamedSecret[]): readonly string[] {

@@ -217,6 +217,24 @@ describe('StoppedNode', () => {
     expect(() => issued.rejectForeignIndex(start.index + 1)).not.toThrow();
   });
 
+  it('records that the new cluster replaces the old one, and those that the old one replaced', async () => {
+    await setUpStoppedNode(sampleEntries(), 5);
+    const node = await open();
+    node.replacementFiles.recordReplacedClusters(identity.clusterId, ['oldest']);
+    node.replacementFiles.recordReplacedClusters('the cluster of a failed restore', ['production']);
+    const { clusterId } = await recover(node, await planRecovery(node));
+    await node.close();
+    expect(node.replacementFiles.clustersReplacedBy(clusterId)).toEqual([identity.clusterId, 'oldest']);
+  });
+
+  it('refuses to recover a cluster that was already replaced', async () => {
+    await setUpStoppedNode(sampleEntries(), 5);
+    const node = await open();
+    node.replacementFiles.recordSuccessor(identity.clusterId, 'newer');
+    await expect(planRecovery(node)).rejects.toThrow(/already replaced by cluster newer.*delete .*replaced\.json/);
+    await node.close();
+  });
+
   it('changes nothing when a recovery is only planned', async () => {
     await setUpStoppedNode(sampleEntries(), 5);
     const node = await open();

@@ -7,7 +7,7 @@ import {
   RealFileSystem,
   StoppedLog,
 } from '@config-guardian/raft-node';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { DataSource } from 'typeorm';
 import type { CommandRegistry } from '../../storage/consensus/command.registry';
 import { recoverLogSwapLocked, swapLog } from '../../storage/consensus/log/log-swap';
@@ -16,6 +16,7 @@ import { restoreState } from '../../storage/consensus/restore-state';
 import type { AppliedEntry, StatePosition } from '../../storage/consensus/state-machine';
 import { StateMachine } from '../../storage/consensus/state-machine';
 import { readMeta } from '../../storage/consensus/stored-rows';
+import { ReplacementFiles } from '../../storage/consensus/succession/replacement-files';
 import { DatabaseSession } from '../../storage/database/database-session';
 import type { NodeDatabase } from '../../storage/database/node-database';
 
@@ -65,6 +66,10 @@ export class StoppedNode {
   /** Undefined if the node has never been started. */
   get log(): StoppedLog | undefined {
     return this.logLock.log;
+  }
+
+  get replacementFiles(): ReplacementFiles {
+    return new ReplacementFiles(dirname(this.logDirectory));
   }
 
   /**

@@ -14,6 +14,7 @@ import type { HeldSnapshot } from './stable-history';
 
 export interface BackupOrigin {
   readonly clusterId: string;
+  readonly replacedClusterIds?: readonly string[] | undefined;
   readonly nodeId: string;
   readonly release: string;
   readonly takenAt: string;

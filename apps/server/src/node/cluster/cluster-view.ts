@@ -4,6 +4,7 @@ import type { ReadConsistency } from '../../common/http/request-context';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { describeLogTimeLead } from '../../storage/consensus/log/log-time-lead';
+import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { KeyComparison } from '../../storage/encryption/key-comparison';
 import type { ClusterDto, MemberDto } from './cluster.dto';
 import { clusterMembers } from './cluster-members.table';
@@ -22,6 +23,7 @@ export class ClusterView {
     private readonly consensus: ConsensusService,
     private readonly replicationProgress: ReplicationProgress,
     private readonly directory: PeerDirectory,
+    private readonly network: PeerNetwork,
     private readonly keys: KeyComparison,
   ) {}
 
@@ -31,6 +33,7 @@ export class ClusterView {
     const { clusterId, nodeId, role, term, leaderId, commitIndex, members } = this.consensus.status();
     return {
       clusterId,
+      replacedClusterIds: this.network.identity.replacedClusterIds,
       nodeId,
       role,
       term,

@@ -123,6 +123,12 @@ export class ClusterDto {
   @ApiProperty({ example: '1b4e28ba-2fa1-4d3b-a3f5-ef19b5a7633b' })
   readonly clusterId: string;
 
+  @ApiPropertyOptional({
+    type: [String],
+    description: 'The clusters that this one replaced by a recovery or a restore, if any, most recent first.',
+  })
+  readonly replacedClusterIds?: readonly string[];
+
   @ApiProperty({ example: 'node-1', description: 'The ID of the responding node.' })
   readonly nodeId: string;
 

@@ -1,4 +1,4 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 
 export class LiveDto {
   @ApiProperty({ enum: ['ok'] })
@@ -55,6 +55,19 @@ export class ChecksDto {
 export class ReadinessDto {
   @ApiProperty({ enum: ['ok', 'unavailable'] })
   readonly status: 'ok' | 'unavailable';
+
+  @ApiPropertyOptional({
+    example: '1b4e28ba-2fa1-4d3b-a3f5-ef19b5a7633b',
+    description: 'Equal on all nodes of a cluster. Absent until the node has opened its log.',
+  })
+  readonly clusterId?: string;
+
+  @ApiPropertyOptional({
+    type: 'integer',
+    example: 10,
+    description: 'The feature level that all members support. Absent until the node has loaded its state.',
+  })
+  readonly clusterVersion?: number;
 
   @ApiProperty({ type: ChecksDto })
   readonly checks: ChecksDto;

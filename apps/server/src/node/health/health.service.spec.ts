@@ -1,3 +1,4 @@
+import type { PeerIdentity } from '@config-guardian/raft-node';
 import type { StatsFs } from 'node:fs';
 import fs from 'node:fs/promises';
 import type { ConsensusNode } from '../../storage/consensus/consensus-node';
@@ -57,6 +58,7 @@ function createHealthService(
       redis as RedisConnections,
       { dataDir: process.cwd() },
       { ownStatus: nodeState.keys },
+      { identity: { clusterId: 'cluster-a' } as PeerIdentity },
     ),
   };
 }

@@ -4,6 +4,7 @@ import { Readiness } from '../../common/readiness';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
+import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { NodeDatabase } from '../../storage/database/node-database';
 import { diskFullMessage } from '../../storage/database/database-disk';
 import { describeConnectionShortage } from '../../storage/database/adaptive-pool';
@@ -43,6 +44,7 @@ export class HealthService {
     private readonly redis: RedisConnections,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'dataDir'>,
     @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'ownStatus'>,
+    @Inject(PeerNetwork) private readonly network: Pick<PeerNetwork, 'identity'>,
   ) {}
 
   async readiness(): Promise<ReadinessDto> {
@@ -61,14 +63,19 @@ export class HealthService {
     // offline.
     const hasUsableKeys = keyStatus !== 'unknown' && !isExcluded;
     const isReady = hasUsableKeys && Object.values(checks).every(({ status }) => status === 'ok');
-    // Redis does not affect readiness, because no request depends on it.
-    return { status: isReady ? 'ok' : 'unavailable', checks: { ...checks, encryption, ...(redis && { redis }) } };
+    return {
+      status: isReady ? 'ok' : 'unavailable',
+      clusterId: this.network.identity.clusterId ?? undefined,
+      clusterVersion: this.node.isStarted ? this.node.machine.state.clusterVersion : undefined,
+      // Redis does not affect readiness, because no request depends on it.
+      checks: { ...checks, encryption, ...(redis && { redis }) },
+    };
   }
 
   async #checkDatabase(): Promise<string> {
     if (this.node.isStarted && this.node.sharesDatabase) return this.#requireRecentConfirmation();
     const diskWarning = await this.#describeFullDisk();
-    if (!this.node.isStarted) throw new UnavailableError(`The node is starting.${diskWarning}`);
+    if (!this.node.isStarted) throw new UnavailableError(`${this.#notStartedReason}${diskWarning}`);
     // Share the query, so that probes of a hung database do not each take a connection.
     this.#databaseProbe ??= this.database.dataSource.query('SELECT 1').finally(() => (this.#databaseProbe = undefined));
     try {
@@ -175,7 +182,12 @@ export class HealthService {
   }
 
   #requireStarted(): void {
-    if (!this.node.isStarted) throw new UnavailableError('The node is starting.');
+    if (!this.node.isStarted) throw new UnavailableError(this.#notStartedReason);
+  }
+
+  /** A node whose cluster was replaced never completes its startup. */
+  get #notStartedReason(): string {
+    return this.nodeReadiness.closedReason ?? 'The node is starting.';
   }
 }
 

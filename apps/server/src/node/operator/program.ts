@@ -83,6 +83,7 @@ export function restoreCommand(invocation?: string): Command {
     )
     .argument('<file>', 'the backup file')
     .option('--without-secrets', 'restore even if keys are missing; their secrets stay encrypted')
+    .option('--replaces-cluster', "stop the nodes of the backup's cluster if they return; omit it for a drill")
     .action(async (file: string, options: RestoreOptions) => (await import('./restore.js')).restore(file, options));
 }
 

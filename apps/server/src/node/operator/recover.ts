@@ -61,6 +61,6 @@ function printWarnings({ identity, lastIndex, otherMembers }: Recovery): void {
     '    ahead, so that an index from the old cluster cannot be mistaken for one from the new cluster;',
     '  - active rollouts are halted. Find them with cg rollout list, and restart them with cg rollout start;',
     `  - ${names}: do not restart these nodes with their old data. Empty their DATA_DIR and database, then rejoin them`,
-    '    with CLUSTER_JOIN. Until then, they still serve the old cluster and reject the new one.',
+    '    with CLUSTER_JOIN. If they start anyway, they serve the old cluster until they reach the new one, and then stop.',
   );
 }

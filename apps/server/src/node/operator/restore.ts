@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { checkKeys } from '../backup/backup-keys';
 import { requireEmptyCluster } from '../backup/empty-cluster.rules';
 import type { VerifiedBackup } from '../backup/restore-backup';
-import { withBackup } from '../backup/restore-backup';
+import { replaceClusterOf, withBackup } from '../backup/restore-backup';
 import type { StoppedNode } from '../backup/stopped-node';
 import { verifyBackup } from '../backup/unpack-backup';
 import { prepareDataDirectory } from '../../common/data-directory';
@@ -19,13 +19,17 @@ import { withStoppedNode, runCommand, printLines, UsageError } from './operator-
 
 export interface RestoreOptions {
   readonly withoutSecrets?: boolean;
+  readonly replacesCluster?: boolean;
 }
 
 /** Restores a backup into this node, which must be empty and stopped. */
 export const restore = (file: string, options: RestoreOptions): Promise<void> =>
   runCommand(() => restoreFrom(file, options));
 
-async function restoreFrom(file: string, { withoutSecrets = false }: RestoreOptions): Promise<void> {
+async function restoreFrom(
+  file: string,
+  { withoutSecrets = false, replacesCluster = false }: RestoreOptions,
+): Promise<void> {
   await access(file, constants.R_OK).catch(({ code }: NodeJS.ErrnoException) => {
     throw new UsageError(
       code === 'EACCES' ? `Cannot read ${file}: permission denied.` : `The file ${file} does not exist.`,
@@ -44,9 +48,10 @@ async function restoreFrom(file: string, { withoutSecrets = false }: RestoreOpti
       const { machine } = await node.state();
       requireEmptyCluster(machine.state, node.membersOf(machine).length);
       printBackup(verifiedBackup);
+      if (replacesCluster) replaceClusterOf(verifiedBackup, node.replacementFiles);
       const restored = await installBackup(node, verifiedBackup);
       removeRestoreMarker(dataDir);
-      printResult(restored, verifiedBackup, nodeId);
+      printResult(restored, verifiedBackup, nodeId, replacesCluster);
     });
   });
 }
@@ -83,6 +88,7 @@ function printResult(
   { index, stateHash, clusterId, warnings }: RestoredDto,
   { backup }: VerifiedBackup,
   nodeId: string,
+  replacesCluster: boolean,
 ): void {
   if (stateHash !== backup.stateHash)
     throw new Error(`the restored state has the hash ${stateHash}, which does not match the backup`);
@@ -91,6 +97,10 @@ function printResult(
     `  cluster     ${clusterId} (new; ${nodeId} is its only voter)`,
     `  index       ${index}`,
     `  state hash  ${stateHash} (matches the backup)`,
+    '',
+    replacesCluster
+      ? `It replaces cluster ${backup.clusterId}, whose nodes stop serving when they reach it.`
+      : `It is a copy: without --replaces-cluster, any nodes of cluster ${backup.clusterId} keep serving.`,
     '',
     ...warnings.flatMap((warning) => [`Warning: ${warning}`, '']),
     'Next: start this node with the same variables. All users and passwords come from the backup.',

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ClockComparison } from '../cluster/clock-comparison';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
+import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { Metrics } from './metrics';
 
 /** Metrics about the cluster's nodes, as this node sees them. */
@@ -10,7 +11,9 @@ export class ClusterMetrics {
     private readonly metrics: Metrics,
     private readonly node: ConsensusNode,
     clocks: ClockComparison,
+    network: PeerNetwork,
   ) {
+    this.#registerIdentity(network);
     this.#registerVoters();
     this.#registerLag();
     metrics.counter(
@@ -23,6 +26,22 @@ export class ClusterMetrics {
       "How far this node's clock is behind the most advanced clock in the cluster. Absent while no other node responds.",
       [],
       () => (clocks.behindMs === undefined ? [] : [[{}, clocks.behindMs / 1000]]),
+    );
+  }
+
+  #registerIdentity(network: PeerNetwork): void {
+    const { metrics, node } = this;
+    metrics.gaugeBy(
+      'cluster_info',
+      "Always 1, with this node's cluster ID and release as labels. Absent until the node has opened its log.",
+      ['cluster_id', 'version'],
+      () => {
+        const { clusterId, version } = network.identity;
+        return clusterId === null ? [] : [[{ cluster_id: clusterId, version }, 1]];
+      },
+    );
+    metrics.gauge('cluster_version', 'The feature level that all members support, as known to this node.', () =>
+      node.isStarted ? node.machine.state.clusterVersion : undefined,
     );
   }
 

@@ -111,7 +111,7 @@ export class NodeMetrics {
     );
     this.metrics.gauge(
       'serving',
-      '1 if this node is serving requests; 0 while it is starting or its state has diverged.',
+      '1 if this node is serving requests; 0 while it is starting, or if it was removed, its state has diverged or its cluster was replaced.',
       () => Number(readiness.reason === null),
     );
   }

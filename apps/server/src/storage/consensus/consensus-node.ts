@@ -27,6 +27,7 @@ import { ReadBarrier } from './read-barrier';
 import { DatabaseLogEngine } from './shared-database/database-log-engine';
 import { LostIndexes } from './shared-database/lost-indexes';
 import type { AppliedEntry, StateMachine } from './state-machine';
+import { ClusterReplacement } from './succession/cluster-replacement';
 import { IssuedIndexes } from './succession/issued-indexes';
 import { Deadline } from '../../common/deadline';
 
@@ -74,6 +75,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     private readonly network: PeerNetwork,
     private readonly raftEngine: RaftLogEngine,
     private readonly databaseEngine: DatabaseLogEngine,
+    private readonly replacement: ClusterReplacement,
     private readonly readiness: Readiness,
     private readonly logger: PinoLogger,
   ) {}
@@ -143,6 +145,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
    * for.
    */
   onApplicationBootstrap(): void {
+    this.replacement.onStop(() => void this.#stopLogAfterStartup().catch(this.options.onFatal));
     this.#startup = this.#boot(this.#stopController.signal);
     // The error is delivered to callers of `started`.
     this.#startup.catch(() => undefined);
@@ -218,11 +221,21 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
 
   /** Stops everything that uses the log or the state. */
   async #pause(): Promise<void> {
+    await this.#stopLog();
+    await this.#components?.state.persister.stop();
+  }
+
+  /** A startup in progress would otherwise start the log and the leader's tasks afterwards. */
+  async #stopLogAfterStartup(): Promise<void> {
+    await this.#startup?.catch(noop);
+    await this.#stopLog();
+  }
+
+  async #stopLog(): Promise<void> {
     this.#isWaitingForFloor = false;
     clearInterval(this.#confirmTimer);
     await this.tasks.stop();
     await this.#components?.log.stop();
-    await this.#components?.state.persister.stop();
   }
 
   /**

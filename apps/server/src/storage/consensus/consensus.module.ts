@@ -15,6 +15,7 @@ import { LogBootstrap } from './peers/log-bootstrap';
 import { PeerNetwork } from './peers/peer-network';
 import { DatabaseLogEngine } from './shared-database/database-log-engine';
 import { Spool } from './spool';
+import { ClusterReplacement } from './succession/cluster-replacement';
 
 @Global()
 @Module({})
@@ -29,6 +30,7 @@ export class ConsensusModule {
         Readiness,
         PeerNetwork,
         LogBootstrap,
+        ClusterReplacement,
         DomainEvents,
         LeaderTasks,
         ConsensusNode,
@@ -44,6 +46,7 @@ export class ConsensusModule {
         NodeDatabase,
         Readiness,
         PeerNetwork,
+        ClusterReplacement,
         DomainEvents,
         LeaderTasks,
         ConsensusNode,

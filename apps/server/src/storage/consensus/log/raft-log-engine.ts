@@ -2,6 +2,7 @@ import type { LogContinuation, RaftLog } from '@config-guardian/raft-node';
 import { lockDirectory, openRaftLog, systemClock } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
+import { once } from 'node:events';
 import { dirname } from 'node:path';
 import type { DataSource } from 'typeorm';
 import { removeRestoreMarker, requireNoUnfinishedRestore } from '../../../common/unfinished-restore';
@@ -14,6 +15,7 @@ import { NodeState } from '../node-state';
 import { LogBootstrap } from '../peers/log-bootstrap';
 import { PeerNetwork } from '../peers/peer-network';
 import type { AppliedEntry } from '../state-machine';
+import { ClusterReplacement } from '../succession/cluster-replacement';
 
 /** The Raft engine: the log is on this node's disk, and the node has its own database. */
 @Injectable()
@@ -23,6 +25,7 @@ export class RaftLogEngine implements LogEngine {
     private readonly registry: CommandRegistry,
     private readonly network: PeerNetwork,
     private readonly bootstrap: LogBootstrap,
+    private readonly replacement: ClusterReplacement,
     private readonly logger: PinoLogger,
   ) {}
 
@@ -35,6 +38,7 @@ export class RaftLogEngine implements LogEngine {
     removeRestoreMarker(dataDir);
     signal.throwIfAborted();
     const log = await this.#openLog(dependencies, signal);
+    if (this.replacement.stopIfReplaced(log.identity)) return waitForShutdown(log, signal);
     const state = await NodeState.restore(dataSource, this.registry, log, {
       onFatal,
       log: this.logger,
@@ -42,7 +46,7 @@ export class RaftLogEngine implements LogEngine {
       observation: dependencies.observation,
       onReplaced: dependencies.onReplaced,
     });
-    this.network.serve(log);
+    this.network.serve(log, this.replacement.files.clustersReplacedBy(log.identity.clusterId));
     return { log, state, onStarted: () => this.bootstrap.onLogOpened(() => log.status()) };
   }
 
@@ -75,4 +79,14 @@ export class RaftLogEngine implements LogEngine {
       onWarning: (message) => this.logger.warn(message),
     });
   }
+}
+
+/**
+ * Keeps the process up for probes, metrics and its former peers, without starting the log. The log stays locked until
+ * then, so that offline commands can tell that the node is running.
+ */
+async function waitForShutdown(log: RaftLog<AppliedEntry>, signal: AbortSignal): Promise<never> {
+  if (!signal.aborted) await once(signal, 'abort');
+  await log.stop();
+  throw signal.reason as Error;
 }

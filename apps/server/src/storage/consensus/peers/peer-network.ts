@@ -1,4 +1,10 @@
-import type { LogIdentity, PeerIdentity, TransportHandlers, TransportStats } from '@config-guardian/raft-node';
+import type {
+  LogIdentity,
+  PeerIdentity,
+  ReplacementNotice,
+  TransportHandlers,
+  TransportStats,
+} from '@config-guardian/raft-node';
 import { decodeJson, encodeJson, PeerError, TcpTransport } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
@@ -31,6 +37,7 @@ export class PeerNetwork {
   readonly #methods = new Map<string, PeerMethod>();
   readonly #listeners: ((peer: PeerIdentity) => void)[] = [];
   #foreignPeerListener: (peer: PeerIdentity) => void = () => undefined;
+  #replacedListener: (notice: ReplacementNotice) => void = () => undefined;
   #identity: PeerIdentity;
   #logHandlers: TransportHandlers | undefined;
   #databasePeers: DatabasePeers | undefined;
@@ -63,6 +70,7 @@ export class PeerNetwork {
         onUnreachable: (nodeId) => this.#logHandlers?.onUnreachable(nodeId),
         onPeer: (peer) => this.announcePeer(peer),
         onForeignPeer: (peer) => this.#foreignPeerListener(peer),
+        onReplaced: (notice) => this.#replacedListener(notice),
       });
     } catch (error) {
       throw toListenError(error, this.settings.raftListen);
@@ -71,11 +79,26 @@ export class PeerNetwork {
   }
 
   /** Attaches the log. From now on this node identifies itself with the log's cluster ID and incarnation. */
-  serve({ identity, handlers }: { readonly identity: LogIdentity; readonly handlers: TransportHandlers }): void {
+  serve(
+    { identity, handlers }: { readonly identity: LogIdentity; readonly handlers: TransportHandlers },
+    replacedClusterIds: readonly string[] = [],
+  ): void {
     const { clusterId, incarnation } = identity;
-    this.#identity = { ...this.#identity, clusterId, incarnation };
+    this.#identity = {
+      ...identityOf(this.settings),
+      clusterId,
+      incarnation,
+      ...(replacedClusterIds.length > 0 && { replacedClusterIds }),
+    };
     this.transport?.setIdentity(this.#identity);
     this.#logHandlers = handlers;
+  }
+
+  /** Detaches the log, because its cluster was replaced. From now on this node only reports that to peers that connect. */
+  withdraw({ clusterId, incarnation }: Pick<LogIdentity, 'clusterId' | 'incarnation'>, successorId: string): void {
+    this.#logHandlers = undefined;
+    this.#identity = { ...this.#identity, clusterId, incarnation, successorId };
+    this.transport?.setIdentity(this.#identity);
   }
 
   /** Like `serve`, for a log in a shared database. */
@@ -97,6 +120,11 @@ export class PeerNetwork {
   /** Calls the listener for each rejected connection from a member of another cluster. */
   onForeignPeer(listener: (peer: PeerIdentity) => void): void {
     this.#foreignPeerListener = listener;
+  }
+
+  /** Calls the listener for each handshake that shows that this node's cluster was replaced. */
+  onReplaced(listener: (notice: ReplacementNotice) => void): void {
+    this.#replacedListener = listener;
   }
 
   async request<Response>(nodeId: string, method: string, body: unknown, timeoutMs: number): Promise<Response> {
