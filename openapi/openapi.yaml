@@ -21740,6 +21740,14 @@ components:
           type: string
           format: date-time
           description: When a token or a replaced API key expires.
+        lastUsedOn:
+          type: string
+          example: 2026-01-31
+          description: The day in UTC on which an API key was last used, up to a minute late. Absent if no use is recorded.
+        useRecordedSince:
+          type: string
+          example: 2026-01-01
+          description: For an API key, the day in UTC on which the cluster began to store uses. A key without `lastUsedOn` may have been used before then. Absent if the cluster has stored none yet.
       required:
         - kind
         - name
@@ -22449,7 +22457,17 @@ components:
           format: date-time
           nullable: true
           example: 2026-01-31T12:00:00.000Z
-          description: When any client last used the key, or the current time if it has an open stream. A node forgets this when it restarts, so null does not prove that the key is unused.
+          description: When any client last used the key, or the current time if it has an open stream. A node forgets this when it restarts, and only `lastUsedOn` remains.
+        lastUsedOn:
+          type: string
+          nullable: true
+          example: 2026-01-31
+          description: The day in UTC on which the key was last used, or null if no use is recorded. It is stored within a minute. For `default`, it includes replaced keys in their grace period.
+        useRecordedSince:
+          type: string
+          nullable: true
+          example: 2026-01-01
+          description: The day in UTC on which the cluster began to store uses, or null if it has stored none yet. A key without `lastUsedOn` may have been used before then.
         recentlyUsed:
           type: boolean
           description: Whether the key has an open stream or was used within the last hour.
@@ -22464,6 +22482,8 @@ components:
         - hint
         - instanceCount
         - lastUsedAt
+        - lastUsedOn
+        - useRecordedSince
         - recentlyUsed
         - unmatched
     ApiKeysDto:

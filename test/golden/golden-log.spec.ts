@@ -26,6 +26,7 @@ const neverRejected = new Set([
   'webhook.note-progress@1',
   'webhook.note-progress@2',
   'token.note-use@1',
+  'api-key.record-use@1',
   'project.remove-part@1',
   'retention.prune@1',
   'account.name@1',

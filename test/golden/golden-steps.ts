@@ -65,6 +65,7 @@ import {
 } from './golden-rollout-steps';
 import { sharedRequestSteps } from './golden-shared-request-steps';
 import { teamAndCopySteps } from './golden-team-steps';
+import { keyUseSteps } from './golden-key-use-steps';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 import { passwordChangeSteps } from './golden-password-steps';
@@ -464,4 +465,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ),
   step('erase-history', eraseProjectHistory, { projectId: 'purged', firstIndex: 1, lastIndex: 700 }, 'root'),
   ...lastGoodSteps,
+  ...keyUseSteps,
 ];

@@ -31,7 +31,8 @@ import { hardDeleteProject } from '../../apps/server/src/access/projects/command
 import { regenerateApiKey } from '../../apps/server/src/access/projects/commands/regenerate-api-key.command';
 import { restoreProject } from '../../apps/server/src/access/projects/commands/restore-project.command';
 import { updateProject, updateProjectV2 } from '../../apps/server/src/access/projects/commands/update-project.command';
-import { namedApiKeys } from '../../apps/server/src/access/projects/projects.table';
+import { recordApiKeyUse } from '../../apps/server/src/access/projects/commands/record-api-key-use.command';
+import { apiKeys, namedApiKeys } from '../../apps/server/src/access/projects/projects.table';
 import { changeRole } from '../../apps/server/src/access/roles/commands/change-role.command';
 import { grantRole } from '../../apps/server/src/access/roles/commands/grant-role.command';
 import { revokeRole } from '../../apps/server/src/access/roles/commands/revoke-role.command';
@@ -207,6 +208,11 @@ const projects: readonly ProposalGenerator[] = [
   generatorFor(revokeApiKey, (context) => {
     const [key] = context.state.of(namedApiKeys).all();
     return { projectId: key?.projectId ?? context.projectId(), name: key?.name ?? 'missing' };
+  }),
+  generatorFor(recordApiKeyUse, (context) => {
+    const keys = [...context.state.of(apiKeys).all(), ...context.state.of(namedApiKeys).all(), { hash: 'revoked' }];
+    const usedOn = context.pick.of(['2000-01-01', '2000-01-02', '9999-01-01']);
+    return { uses: [context.pick.of(keys), context.pick.of(keys)].map(({ hash }) => ({ hash, usedOn })) };
   }),
   generatorFor(expireApiKeys, (context) => ({ projectId: context.projectId() })),
   generatorFor(grantRole, (context) => ({

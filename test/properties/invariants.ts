@@ -221,6 +221,8 @@ const bookkeepingTables = new Set<string>([
   'webhook_senders',
   'webhook_deliveries',
   'tokens',
+  'api_key_uses',
+  'api_key_tracking',
   'provider_sessions',
   'accounts',
   'rollouts',

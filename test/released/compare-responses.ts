@@ -62,9 +62,10 @@ const ignoredFields: readonly {
   },
   {
     path: /\/api-keys$/,
-    fields: /^items\.(lastUsedAt|recentlyUsed)$/,
+    fields: /^items\.(lastUsedAt|lastUsedOn|recentlyUsed)$/,
     reason: 'the recorded requests use the API keys',
   },
+  { path: /^\/v1\/access-review/, fields: /\.lastUsedOn$/, reason: 'the recorded requests use the API keys' },
   { path: /^\/v1\/overview/, fields: /\.apiKeyUsedAt$/, reason: 'the recorded requests use the API keys' },
   {
     path: /\/(instances|api-keys)$/,

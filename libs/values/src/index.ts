@@ -45,6 +45,7 @@ export type { SecretReferenceSite } from './json/secret-references';
 export { shortenPair, truncate } from './text/excerpts';
 export { formatCount, pluralize } from './text/plurals';
 export { nodeHealthOf } from './product/node-health';
+export { formatLastUse } from './text/key-use';
 export { firstInvalidLine } from './text/invalid-line';
 export { maxQuotedLength, shorten, sliceWellFormed } from './text/shorten';
 export { describeOuterWhitespace } from './text/outer-whitespace';

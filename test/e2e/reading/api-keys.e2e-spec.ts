@@ -1,3 +1,4 @@
+import { ApiKeyUsageRecorder } from '../../../apps/server/src/delivery/read/api-key-usage-recorder';
 import { eventually } from '../../support/common/eventually';
 import { limitedKeyCases } from '../../support/access/limited-key-cases';
 import { expectProblem } from '../../support/http/problem';
@@ -34,6 +35,8 @@ describe('a named API key', () => {
   it('is listed with its unmatched patterns and its instances, which count only for its configs', async () => {
     await fixture.create('orders-live', {});
     await report().expect(204);
+    await world.app.get(ApiKeyUsageRecorder, { strict: false }).store();
+    const day = expect.stringMatching(/^\d{4}-\d\d-\d\d$/);
     expect(await list('api-keys')).toEqual([
       {
         name: 'default',
@@ -41,6 +44,8 @@ describe('a named API key', () => {
         hint: fixture.project.apiKey.slice(-4),
         instanceCount: 0,
         lastUsedAt: null,
+        lastUsedOn: null,
+        useRecordedSince: day,
         recentlyUsed: false,
         unmatched: [],
       },
@@ -50,6 +55,8 @@ describe('a named API key', () => {
         hint: apiKey.slice(-4),
         instanceCount: 1,
         lastUsedAt: expect.any(String),
+        lastUsedOn: day,
+        useRecordedSince: day,
         recentlyUsed: true,
         unmatched: ['orders'],
       },

@@ -4,7 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { expectDownloads } from '../../support/node/downloads';
 import { eventually } from '../../support/common/eventually';
-import { allowedOrigin, pathAssertions, fastReadCases, toComparable } from '../../support/delivery/fast-read-cases';
+import { allowedOrigin, pathAssertions, fastReadCases } from '../../support/delivery/fast-read-cases';
 import { EventStream } from '../../support/delivery/event-stream';
 import { limitedKeyCases } from '../../support/access/limited-key-cases';
 import { NodeWithWorkers } from '../../support/delivery/node-with-workers';
@@ -293,15 +293,14 @@ describe('workers behind a proxy', () => {
   it('trust its X-Forwarded-Proto, as the node does', async () => {
     const proxied = await NodeWithWorkers.start({ READ_WORKERS: '1', TRUST_PROXY: 'loopback' });
     try {
-      const { fast, slow } = pathAssertions(proxied);
+      const { fastLikeSlow } = pathAssertions(proxied);
       const read = (query = '') =>
         proxied
           .world()
           .http('get', `/v1/read/${proxied.project().apiKey}/app${query}`)
           .set('X-Forwarded-Proto', 'https');
-      const response = await fast(() => read());
+      const response = await fastLikeSlow(read, () => read('?raw=false'));
       expect(response.headers).toHaveProperty('strict-transport-security');
-      expect(toComparable(response)).toEqual(toComparable(await slow(() => read('?raw=false'))));
     } finally {
       await proxied.close();
     }

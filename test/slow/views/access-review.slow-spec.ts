@@ -94,7 +94,9 @@ describe('the access review', () => {
     await world.anApiKey(consumer, 'unrelated', ['menu']);
     await createApiToken(world, await world.aMember(owner, 'editor'), { name: '=SUM(A1)' });
     const { out } = await cgWith(auditToken, 'access', '-p', owner.name, '-o', 'csv');
-    expect(out).toMatch(/^"PROJECT","KIND","NAME","ROLE","VIA","USER","EXPIRES","CONFIGS","THROUGH"\r\n/);
+    expect(out).toMatch(
+      /^"PROJECT","KIND","NAME","ROLE","VIA","USER","EXPIRES","CONFIGS","THROUGH","KEY LAST USED"\r\n/,
+    );
     expect(out).toContain(`"token","'=SUM(A1)","editor","token"`);
     expect(out).toMatch(new RegExp(`"queue ….*","viewer","link-to-consumer",.*,"kafka","${consumer.name}"`));
     expect(out).not.toContain('unrelated');

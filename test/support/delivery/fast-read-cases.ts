@@ -23,15 +23,17 @@ export interface FastPathFixture {
   readonly servedNoMore: (countBefore: number) => Promise<void>;
 }
 
-type CheckedSend = (send: () => PromiseLike<Response>) => Promise<Response>;
+type Send = () => PromiseLike<Response>;
+type CheckedSend = (send: Send) => Promise<Response>;
 
 /**
  * Returns functions that send a request and assert that it was served by the fast path (`fast`) or by the route
- * (`slow`).
+ * (`slow`). `fastLikeSlow` sends one of each, asserts that their responses are equal, and returns the fast one.
  */
 export function pathAssertions({ servedCount, servedOneMore, servedNoMore }: FastPathFixture): {
   fast: CheckedSend;
   slow: CheckedSend;
+  fastLikeSlow: (sendFast: Send, sendSlow: Send) => Promise<Response>;
 } {
   const fast: CheckedSend = async (send) => {
     for (let attempt = 1; attempt <= 3; attempt++) {
@@ -47,7 +49,15 @@ export function pathAssertions({ servedCount, servedOneMore, servedNoMore }: Fas
     await servedNoMore(countBefore);
     return response;
   };
-  return { fast, slow };
+  const fastLikeSlow = async (sendFast: Send, sendSlow: Send, attempt = 1): Promise<Response> => {
+    const [fastResponse, routeResponse] = [await fast(sendFast), await slow(sendSlow)];
+    // The node may have stored the use of an API key in between.
+    const hasLogAdvanced = fastResponse.headers['x-config-index'] !== routeResponse.headers['x-config-index'];
+    if (hasLogAdvanced && attempt < 3) return fastLikeSlow(sendFast, sendSlow, attempt + 1);
+    expect(toComparable(fastResponse)).toEqual(toComparable(routeResponse));
+    return fastResponse;
+  };
+  return { fast, slow, fastLikeSlow };
 }
 
 /** Strips the parts of a response that vary between requests. */
@@ -65,7 +75,7 @@ export function toComparable({ status, headers, text }: Response) {
 
 /** The shared tests for every fast-path implementation. */
 export function fastReadCases(fixture: FastPathFixture): void {
-  const { fast, slow } = pathAssertions(fixture);
+  const { fast, slow, fastLikeSlow } = pathAssertions(fixture);
   const path = (query = ''): string => `/v1/read/${fixture.project().apiKey}/app${query}`;
 
   it.each([
@@ -85,11 +95,10 @@ export function fastReadCases(fixture: FastPathFixture): void {
     ['get', '', '?raw=false', { Origin: 'https://elsewhere.example.com' }],
     ['get', '', '?raw=false', { Origin: 'null' }],
   ] as const)("%s %s matches the route's response to %s %j", async (method, query, other, headers) => {
-    const [fastResponse, route] = [
-      await fast(() => fixture.world().http(method, path(query)).set(headers)),
-      await slow(() => fixture.world().http(method, path(other)).set(headers)),
-    ];
-    expect(toComparable(fastResponse)).toEqual(toComparable(route));
+    const fastResponse = await fastLikeSlow(
+      () => fixture.world().http(method, path(query)).set(headers),
+      () => fixture.world().http(method, path(other)).set(headers),
+    );
     expect(toComparable(fastResponse).hasAge).toBe(query.includes('local'));
     const { Origin: origin } = headers as { Origin?: string };
     expect(fastResponse.headers['access-control-allow-origin']).toBe(origin === allowedOrigin ? origin : undefined);
@@ -104,9 +113,11 @@ export function fastReadCases(fixture: FastPathFixture): void {
     const [project, schema] = [await world.aProject(), await world.aSchema(true)];
     const read = (url: string) => world.http('get', `/spring/${url}`).auth('user', project.apiKey);
     const expectSources = async (...sources: readonly object[]): Promise<void> => {
-      const response = await fast(() => read('orders/docker%2Ceu/main'));
+      const response = await fastLikeSlow(
+        () => read('orders/docker%2Ceu/main'),
+        () => read('orders/docker,eu/mai%6e'),
+      );
       expect(response.body.propertySources).toEqual(sources);
-      expect(toComparable(response)).toEqual(toComparable(await slow(() => read('orders/docker,eu/mai%6e'))));
     };
     const configs = `/v1/projects/${project.id}/configs`;
     await expectSources();

@@ -14,6 +14,7 @@ import { ApiKeyAuthentication, ApiKeyStrategy } from '../../../apps/server/src/a
 import { ApiKeys } from '../../../apps/server/src/access/projects/api-keys';
 import { ResponseCache } from '../../../apps/server/src/delivery/read/response-cache';
 import { ProjectRevisions } from '../../../apps/server/src/delivery/read/project-revisions';
+import { ApiKeyLog } from '../../../apps/server/src/delivery/read/api-key-log';
 import { ApiKeyUsage } from '../../../apps/server/src/delivery/read/api-key-usage';
 import { ReadAdmission } from '../../../apps/server/src/delivery/read/read-admission';
 import { ReadLimit } from '../../../apps/server/src/delivery/read/read-limit';
@@ -46,8 +47,9 @@ export async function aReadApp(machine: MachineWithLog): Promise<ReadApp> {
       { provide: FailureLimits, useValue: new FailureLimits() },
       { provide: SETTINGS, useValue: { rateLimitRead: null } },
       { provide: Readiness, useValue: { reason: null } },
-      { provide: PinoLogger, useValue: { error: () => undefined } },
+      { provide: PinoLogger, useValue: { info: () => undefined, error: () => undefined } },
       { provide: SecretValues, useValue: secretsOf(consensus, events).values },
+      ApiKeyLog,
       ApiKeyUsage,
       ReadAdmission,
       ReadLimit,

@@ -6,6 +6,7 @@ import type { NestExpressApplication } from '@nestjs/platform-express';
 import { parseSettings } from '../../../apps/server/src/common/settings/settings';
 import type { AppOptions } from '../../../apps/server/src/node/app/app.module';
 import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
+import { ApiKeyUsageRecorder } from '../../../apps/server/src/delivery/read/api-key-usage-recorder';
 import { createApp } from '../../../apps/server/src/node/app/create-app';
 import { secretsKeys } from '../content/secret-services';
 import { migratedTemplate } from '../postgres/migrated-template';
@@ -72,6 +73,8 @@ export class World extends RemoteWorld {
       (app.getHttpServer() as Server).keepAliveTimeout = settings.keepAliveMs;
       await app.listen(0, '127.0.0.1');
       await app.get(ConsensusNode).started;
+      // Many tests compare log indexes, which this timer would advance at any moment. Those that need it call `store`.
+      app.get(ApiKeyUsageRecorder).onModuleDestroy();
     } catch (error) {
       await close();
       throw error;

@@ -67,6 +67,7 @@ export const commandsWithoutEvents: readonly string[] = [
   'token.create-audit',
   'token.revoke',
   'api-key.create',
+  'api-key.record-use',
   'token.note-use',
   // Consumers of change requests read their events from the history.
   'request.open',

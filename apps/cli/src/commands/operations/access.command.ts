@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { formatLastUse } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { formatProject } from '../activity/show-activity.command';
 import type { Context } from '../shared/command';
@@ -39,6 +40,7 @@ async function listAccess(
     EXPIRES: ({ expiresAt }) => expiresAt ?? null,
     CONFIGS: ({ configs }) => configs?.join(', ') ?? '(all)',
     THROUGH: ({ through }) => through?.join(', ') ?? null,
+    'KEY LAST USED': (entry) => (entry.kind === 'api-key' ? formatLastUse(entry) : null),
   });
 }
 

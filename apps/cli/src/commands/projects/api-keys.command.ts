@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { formatLastUse } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { qualifiedName } from '../../api/find-project';
 import { describeUnreachableNode } from '../deletions/deletion-preview';
@@ -23,7 +24,7 @@ const listCommand = (): Command =>
         CONFIGS: ({ configs }) => configs?.join() ?? '(all)',
         KEY: ({ hint }) => `…${hint}`,
         INSTANCES: ({ instanceCount }) => instanceCount,
-        'LAST USED': ({ lastUsedAt }) => lastUsedAt,
+        'LAST USED': (key) => (key.recentlyUsed ? key.lastUsedAt : formatLastUse(key)),
       });
       for (const node of unreachableNodes) out.message(describeUnreachableNode(node));
     }),

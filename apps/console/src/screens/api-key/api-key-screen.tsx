@@ -1,9 +1,9 @@
-import { Button, Group, Modal, Stack, Text, Title, TextInput } from '@mantine/core';
+import { Box, Button, Group, Modal, Stack, Text, Title, TextInput } from '@mantine/core';
 import { useInputState, useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import { formatCount } from '@config-guardian/values';
+import { formatCount, formatLastUse } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
@@ -74,32 +74,36 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
         <QueryView query={keys} height={80}>
           {({ items }) => (
             <Table columns={['Name', 'Configs', 'Key', 'Processes', 'Last used']} hasActions>
-              {items.map(({ name, configs, unmatched, hint, instanceCount, lastUsedAt, recentlyUsed }) => (
-                <tr key={name}>
-                  <td>
-                    <UserText>{name}</UserText>
-                  </td>
-                  <td data-label="Configs">
-                    {configs ? <UserText isCode>{configs.join(', ')}</UserText> : 'All'}
-                    {unmatched.length > 0 && <Text size="sm">No config matches {unmatched.join(', ')} yet.</Text>}
-                  </td>
-                  <td className="col-narrow" data-label="Key">
-                    <span className="code">…{hint}</span>
-                  </td>
-                  <td className="col-narrow" data-label="Processes">
-                    {instanceCount}
-                  </td>
-                  <td className="col-narrow" data-label="Last used">
-                    {lastUsedAt ? <RelativeTime time={lastUsedAt} /> : 'Not seen'}
-                  </td>
-                  <td className="col-narrow">
-                    {canManage && name === 'default' && <RowButton label="Rotate key" onClick={rotateDialog.open} />}
-                    {canManage && name !== 'default' && (
-                      <RevokeButton projectId={projectId} name={name} keyUse={{ instanceCount, recentlyUsed }} />
-                    )}
-                  </td>
-                </tr>
-              ))}
+              {items.map(
+                ({ name, configs, unmatched, hint, instanceCount, lastUsedAt, recentlyUsed, ...storedUse }) => (
+                  <tr key={name}>
+                    <td>
+                      <UserText>{name}</UserText>
+                    </td>
+                    <td data-label="Configs">
+                      {configs ? <UserText isCode>{configs.join(', ')}</UserText> : 'All'}
+                      {unmatched.length > 0 && <Text size="sm">No config matches {unmatched.join(', ')} yet.</Text>}
+                    </td>
+                    <td className="col-narrow" data-label="Key">
+                      <span className="code">…{hint}</span>
+                    </td>
+                    <td className="col-narrow" data-label="Processes">
+                      {instanceCount}
+                    </td>
+                    <td className="col-narrow" data-label="Last used">
+                      <Box w="7.5rem" style={{ whiteSpace: 'normal' }}>
+                        {recentlyUsed && lastUsedAt ? <RelativeTime time={lastUsedAt} /> : formatLastUse(storedUse)}
+                      </Box>
+                    </td>
+                    <td className="col-narrow">
+                      {canManage && name === 'default' && <RowButton label="Rotate key" onClick={rotateDialog.open} />}
+                      {canManage && name !== 'default' && (
+                        <RevokeButton projectId={projectId} name={name} keyUse={{ instanceCount, recentlyUsed }} />
+                      )}
+                    </td>
+                  </tr>
+                ),
+              )}
             </Table>
           )}
         </QueryView>

@@ -1,4 +1,4 @@
-import { formatCount } from '@config-guardian/values';
+import { formatCount, formatLastUse } from '@config-guardian/values';
 import { Checkbox, Group } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
@@ -121,6 +121,7 @@ function ProjectDetails({ project }: { readonly project: ProjectAccess }) {
             <tr key={position}>
               <td>
                 <UserText>{describeHolder(entry)}</UserText>
+                {entry.kind === 'api-key' && <div className="hint">Last used: {formatLastUse(entry)}</div>}
               </td>
               <td data-label="Access">
                 <UserText>{entry.configs ? `${entry.role} of ${entry.configs.join(', ')}` : entry.role}</UserText>

@@ -1,9 +1,7 @@
+import { withoutPort } from '../../common/http/plain-address';
+
 /** An IPv4-mapped IPv6 address, in dotted or hexadecimal form. */
 const ipv4MappedPattern = /^(?:0{0,4}:)*:?ffff:(?:(\d{1,3}(?:\.\d{1,3}){3})|([\da-f]{1,4}):([\da-f]{1,4}))$/;
-
-/** Some proxies include the client's port in X-Forwarded-For, and it differs for each connection. */
-const withoutPort = (address: string): string =>
-  /^\[([^\]]*)\](?::\d+)?$/.exec(address)?.[1] ?? address.replace(/^([^:]+):\d+$/, '$1');
 
 /**
  * Returns the rate-limit key for an address: an IPv4 address itself, or an IPv6 address's /64, because one customer

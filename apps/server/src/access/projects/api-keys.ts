@@ -7,6 +7,7 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { hashApiKey, hasApiKeyLength } from './api-key';
 import type { ApiKeyGrant } from './api-key-grant';
 import { defaultKeyName, PermittedConfigs } from './api-key-grant';
+import { findApiKey } from './api-key-use.rules';
 import { apiKeys, namedApiKeys } from './projects.table';
 
 const maxFailuresPerMinute = 100;
@@ -42,6 +43,11 @@ export class ApiKeys {
     const grant = { projectId, apiKeyHash, name, permitted };
     this.#grants.set(row, grant);
     return grant;
+  }
+
+  /** Returns the last characters of a valid key. */
+  hintOfHash(apiKeyHash: string): string | undefined {
+    return findApiKey(this.consensus.state, apiKeyHash)?.hint;
   }
 
   /** Rejects with `invalid-api-key`, or with `rate-limited` if the address has sent too many invalid keys. */

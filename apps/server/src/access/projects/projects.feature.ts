@@ -6,6 +6,7 @@ import { hardDeleteProject } from './commands/hard-delete-project.command';
 import { expireApiKeys } from './commands/expire-api-keys.command';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { purgeProjectRows } from './commands/purge-project-rows.command';
+import { recordApiKeyUse } from './commands/record-api-key-use.command';
 import { removeProject } from './commands/remove-project.command';
 import { restoreProject } from './commands/restore-project.command';
 import { revokeApiKey } from './commands/revoke-api-key.command';
@@ -19,6 +20,9 @@ import { projectPermissions } from './projects.permissions';
 import {
   apiKeyProjectRef,
   apiKeys,
+  apiKeyTracking,
+  apiKeyUseProjectRef,
+  apiKeyUses,
   delegationProjectRef,
   delegations,
   environmentProjectRef,
@@ -35,7 +39,7 @@ import {
 } from './projects.table';
 
 export const projectsFeature: Feature = {
-  tables: [projects, apiKeys, environments, protections, namedApiKeys, delegations],
+  tables: [projects, apiKeys, environments, protections, namedApiKeys, delegations, apiKeyUses, apiKeyTracking],
   commands: [
     createProject,
     updateProject,
@@ -49,6 +53,7 @@ export const projectsFeature: Feature = {
     expireApiKeys,
     createApiKey,
     revokeApiKey,
+    recordApiKeyUse,
     revokeRoleEverywhere,
     revokeGroupRole,
   ],
@@ -62,6 +67,7 @@ export const projectsFeature: Feature = {
     teamRoleProjectRef,
     namedApiKeyProjectRef,
     delegationProjectRef,
+    apiKeyUseProjectRef,
   ],
   permissions: projectPermissions,
   subjects: {

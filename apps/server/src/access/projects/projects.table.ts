@@ -2,6 +2,8 @@ import type { ReferenceDefinition } from '../../storage/consensus/state/table-de
 import { deletedWith, defineTable, stamps } from '../../storage/consensus/state/table-definition';
 import { groupRoles, roles } from '../roles/roles.table';
 import { teamRoles } from '../roles/teams.table';
+import { ApiKeyTrackingEntity } from './api-key-tracking.entity';
+import { ApiKeyUseEntity } from './api-key-use.entity';
 import { ApiKeyEntity } from './api-key.entity';
 import { DelegationEntity } from './delegation.entity';
 import { EnvironmentEntity } from './environment.entity';
@@ -37,6 +39,21 @@ export const namedApiKeys = defineTable<NamedApiKeyEntity>()({
   indexes: { byProject: ['projectId'] },
 });
 
+export const apiKeyUses = defineTable<ApiKeyUseEntity>()({
+  name: 'api_key_uses',
+  entity: ApiKeyUseEntity,
+  originalColumns: ['hash', 'projectId', 'lastUsedOn', 'modIndex'],
+  key: ['hash'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const apiKeyTracking = defineTable<ApiKeyTrackingEntity>()({
+  name: 'api_key_tracking',
+  entity: ApiKeyTrackingEntity,
+  originalColumns: ['startedOn', 'modIndex'],
+  key: ['startedOn'],
+});
+
 export const environments = defineTable<EnvironmentEntity>()({
   name: 'environments',
   entity: EnvironmentEntity,
@@ -67,6 +84,8 @@ export const delegationProjectRef = deletedWithProject(delegations);
 export const apiKeyProjectRef = deletedWithProject(apiKeys);
 
 export const namedApiKeyProjectRef = deletedWithProject(namedApiKeys);
+
+export const apiKeyUseProjectRef = deletedWithProject(apiKeyUses);
 
 export const protectionProjectRef = deletedWithProject(protections);
 

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { createWarning, formatCount } from '@config-guardian/values';
 import type { Warning } from '@config-guardian/values';
 import { defaultKeyName } from '../../access/projects/api-key-grant';
+import { storedDaysOfUse, trackingStartOf } from '../../access/projects/api-key-use.rules';
 import type { RegenerateApiKeyDto, RegeneratedApiKeyDto } from '../../access/projects/projects.dto';
 import { ProjectsService } from '../../access/projects/projects.service';
 import type { RequestContext } from '../../common/http/request-context';
@@ -9,10 +10,12 @@ import { WarningReport } from '../../common/http/warning-report';
 import type { WarningsQuery } from '../../common/http/warnings.dto';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { lastUseOf } from './connections.rules';
+import { lastUseOf, mayHaveForgottenRecentUse } from './connections.rules';
 import type { ApiKeysDto } from './instances.dto';
 import { countDistinctInstances } from './instance';
 import { InstancesService } from './instances.service';
+
+type Clients = Awaited<ReturnType<InstancesService['listWithKeyUses']>>;
 
 /** Lists API keys with their use on all nodes, and refuses to revoke one in use unless the request accepts that. */
 @Injectable()
@@ -24,13 +27,18 @@ export class ApiKeysService {
   ) {}
 
   async list(projectId: string): Promise<ApiKeysDto> {
-    const clients = await this.instances.listWithKeyUses(projectId);
+    return this.#describeKeys(projectId, await this.instances.listWithKeyUses(projectId));
+  }
+
+  #describeKeys(projectId: string, clients: Clients): ApiKeysDto {
+    const { state } = this.consensus;
     const { items: instances, unreachableNodes, startingNodes, apiKeyUses } = clients;
     const connected = instances.filter(({ lost, refused }) => !lost && !refused);
     const items = this.projects.listApiKeys(projectId).map((key) => ({
       ...key,
       instanceCount: countDistinctInstances(connected.filter(({ apiKeyName }) => apiKeyName === key.name)),
-      ...lastUseOf(key.name, apiKeyUses, Date.now()),
+      ...lastUseOf(key.name, apiKeyUses, storedDaysOfUse(state, projectId, key.name), Date.now()),
+      useRecordedSince: trackingStartOf(state) ?? null,
       unmatched: key.configs?.filter((pattern) => !this.#matchesConfig(projectId, pattern)) ?? [],
     }));
     return { items, unreachableNodes, startingNodes };
@@ -60,7 +68,9 @@ export class ApiKeysService {
   ): Promise<void> {
     // A leaked key is revoked without waiting for other nodes, and a retry gets its first outcome.
     if (query.accept?.includes('key-in-use') || this.consensus.findStoredOutcome(context)) return;
-    new WarningReport(query).record(findRevocationRisks(projectId, name, await this.list(projectId)));
+    const clients = await this.instances.listWithKeyUses(projectId);
+    const keys = this.#describeKeys(projectId, clients);
+    new WarningReport(query).record(findRevocationRisks(projectId, name, keys, clients.apiKeyUsesSinceMs));
   }
 
   #matchesConfig(projectId: string, pattern: string): boolean {
@@ -72,7 +82,12 @@ export class ApiKeysService {
 }
 
 /** Only the node that serves a client knows about it, so a key counts as in use while a node cannot be asked. */
-function findRevocationRisks(projectId: string, name: string, keys: ApiKeysDto): readonly Warning[] {
+function findRevocationRisks(
+  projectId: string,
+  name: string,
+  keys: ApiKeysDto,
+  lastStartMs: number,
+): readonly Warning[] {
   const key = keys.items.find((item) => item.name === name);
   if (!key) return [];
   const risk = (message: string): readonly Warning[] => [createWarning('key-in-use', { projectId }, message)];
@@ -80,6 +95,11 @@ function findRevocationRisks(projectId: string, name: string, keys: ApiKeysDto):
     return risk(`This locks out ${formatCount(key.instanceCount, 'instance')} with the API key ${name}.`);
   if (key.recentlyUsed)
     return risk(`This locks out a client that used the API key ${name} within the last hour (${key.lastUsedAt}).`);
+  if (mayHaveForgottenRecentUse(key.lastUsedOn, lastStartMs, Date.now()))
+    return risk(
+      `A client used the API key ${name} on ${key.lastUsedOn}. That may have been within the last hour, ` +
+        'because nodes forget the time when they restart.',
+    );
   if (keys.unreachableNodes.length > 0)
     return risk(`Clients of the unreachable node ${keys.unreachableNodes.join(', ')} may use the API key ${name}.`);
   return [];

@@ -34,7 +34,7 @@ export class AppliedReportsService {
     // Every instance of an app that restarts for a change sends these, and they must not use up the limit for its reads.
     const isRateLimited = !dto.unreadKeys?.length && !dto.service && dto.unready === undefined;
     // A rollout counts an instance without a goodbye as lost, so a goodbye must get through even during an election.
-    if (!leaving || this.apiKeys.grantOf(apiKey) === undefined)
+    if (!leaving || this.admission.tryAdmitLocally(request) === undefined)
       await this.admission.admit(request, apiKey, { isRateLimited });
     const grant = this.apiKeys.grantOf(apiKey) ?? reject('invalid-api-key');
     const { projectId, permitted } = grant;

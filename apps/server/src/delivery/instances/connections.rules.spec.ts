@@ -1,4 +1,4 @@
-import { lastUseOf, mergeConnections, toNodeConnections } from './connections.rules';
+import { lastUseOf, mayHaveForgottenRecentUse, mergeConnections, toNodeConnections } from './connections.rules';
 import type { SeenInstance } from './instance';
 
 const seen = (app: string, presence: SeenInstance['presence'] = 'streaming'): SeenInstance => ({
@@ -45,7 +45,24 @@ describe('the connections of a project', () => {
 it('counts an API key as recently used for an hour after its last use on any node', () => {
   const uses = [2_000, 1_000].map((usedAtMs) => ({ name: 'orders', usedAtMs }));
   const lastUsedAt = '1970-01-01T00:00:02.000Z';
-  expect(lastUseOf('orders', uses, 3_601_999)).toEqual({ lastUsedAt, recentlyUsed: true });
-  expect(lastUseOf('orders', uses, 3_602_000)).toEqual({ lastUsedAt, recentlyUsed: false });
-  expect(lastUseOf('billing', uses, 2_000)).toEqual({ lastUsedAt: null, recentlyUsed: false });
+  const lastUsedOn = '1970-01-01';
+  expect(lastUseOf('orders', uses, [], 3_601_999)).toEqual({ lastUsedAt, lastUsedOn, recentlyUsed: true });
+  expect(lastUseOf('orders', uses, [], 3_602_000)).toEqual({ lastUsedAt, lastUsedOn, recentlyUsed: false });
+  expect(lastUseOf('billing', uses, [], 2_000)).toEqual({ lastUsedAt: null, lastUsedOn: null, recentlyUsed: false });
+});
+
+it('takes the day of the last use from the nodes or the stored days, whichever is later', () => {
+  const uses = [{ name: 'orders', usedAtMs: Date.parse('2026-06-02T12:00Z') }];
+  expect(lastUseOf('orders', uses, ['2026-06-01'], 0).lastUsedOn).toBe('2026-06-02');
+  expect(lastUseOf('orders', uses, ['2026-06-03', '2026-06-01'], 0).lastUsedOn).toBe('2026-06-03');
+});
+
+it.each([
+  ['2026-06-02', '2026-06-02T11:01Z', '2026-06-02T12:00Z', true],
+  ['2026-06-02', '2026-06-02T11:00Z', '2026-06-02T12:00Z', false],
+  ['2026-06-01', '2026-06-02T00:30Z', '2026-06-02T00:59Z', true],
+  ['2026-06-01', '2026-06-02T00:30Z', '2026-06-02T01:00Z', false],
+  [null, '2026-06-02T11:59Z', '2026-06-02T12:00Z', false],
+])('a use on %s, with a restart at %s, may be recent and forgotten at %s: %s', (day, startedAt, now, expected) => {
+  expect(mayHaveForgottenRecentUse(day, Date.parse(startedAt), Date.parse(now))).toBe(expected);
 });

@@ -1,6 +1,7 @@
 // Summarizes which instances are connected to a project, and when its API keys were last used. Each node knows only its
 // own clients, so these functions combine the views of all nodes.
 // Times are in milliseconds since the epoch.
+import { utcDayOf } from '../../access/projects/api-key-use.rules';
 import { groupBy } from '../../common/group-by';
 import { countDistinctInstances } from './instance';
 import type { SeenInstance } from './instance';
@@ -76,10 +77,17 @@ export function mergeConnections(views: readonly NodeConnections[]) {
   };
 }
 
-/** Combines what all nodes know about the API key with this name. */
-export function lastUseOf(name: string, uses: readonly ApiKeyUse[], nowMs: number) {
+/** Combines what all nodes know about the API key with this name, and the stored days of its use. */
+export function lastUseOf(name: string, uses: readonly ApiKeyUse[], storedDays: readonly string[], nowMs: number) {
   const times = uses.filter((use) => use.name === name).map(({ usedAtMs }) => usedAtMs);
-  if (times.length === 0) return { lastUsedAt: null, recentlyUsed: false };
+  const lastUsedOn = [...storedDays, ...times.map(utcDayOf)].sort().at(-1) ?? null;
+  if (times.length === 0) return { lastUsedAt: null, lastUsedOn, recentlyUsed: false };
   const latestMs = Math.max(...times);
-  return { lastUsedAt: new Date(latestMs).toISOString(), recentlyUsed: nowMs - latestMs < recentUseMs };
+  return { lastUsedAt: new Date(latestMs).toISOString(), lastUsedOn, recentlyUsed: nowMs - latestMs < recentUseMs };
+}
+
+/** Whether a use on this day may have been within the last hour, on a node that has since restarted and forgotten it. */
+export function mayHaveForgottenRecentUse(lastUsedOn: string | null, lastStartMs: number, nowMs: number): boolean {
+  const recentSinceMs = nowMs - recentUseMs;
+  return lastUsedOn !== null && lastUsedOn >= utcDayOf(recentSinceMs) && lastStartMs > recentSinceMs;
 }

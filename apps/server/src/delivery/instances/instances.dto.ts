@@ -339,9 +339,29 @@ class ListedApiKeyDto extends ApiKeyDto {
     example: '2026-01-31T12:00:00.000Z',
     description:
       'When any client last used the key, or the current time if it has an open stream. A node forgets this when it ' +
-      'restarts, so null does not prove that the key is unused.',
+      'restarts, and only `lastUsedOn` remains.',
   })
   readonly lastUsedAt: string | null;
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: '2026-01-31',
+    description:
+      'The day in UTC on which the key was last used, or null if no use is recorded. It is stored within a minute. ' +
+      'For `default`, it includes replaced keys in their grace period.',
+  })
+  readonly lastUsedOn: string | null;
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: '2026-01-01',
+    description:
+      'The day in UTC on which the cluster began to store uses, or null if it has stored none yet. A key without ' +
+      '`lastUsedOn` may have been used before then.',
+  })
+  readonly useRecordedSince: string | null;
 
   @ApiProperty({ description: 'Whether the key has an open stream or was used within the last hour.' })
   readonly recentlyUsed: boolean;

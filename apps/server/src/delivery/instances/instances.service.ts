@@ -61,6 +61,8 @@ interface NodeInstances {
   /** When the node first became ready, in log time. Absent at nodes of release 0.9.0. */
   readonly servingSince?: number | undefined;
   readonly apiKeyUses: readonly ApiKeyUse[];
+  /** When the node started, and forgot earlier uses. Absent at nodes of release 0.9.0. */
+  readonly apiKeyUsesSinceMs?: number;
   readonly limitedWatchers: readonly LimitedWatchers[];
   /** In the order of the request's consumers. */
   readonly consumers?: readonly ProjectInstances[];
@@ -270,6 +272,7 @@ export class InstancesService implements OnModuleInit {
       unreachableNodes: unreachable,
       startingNodes: findStartingNodes(views),
       apiKeyUses: views.flatMap(([, view]) => view.apiKeyUses),
+      apiKeyUsesSinceMs: Math.max(...views.map(([, view]) => view.apiKeyUsesSinceMs ?? 0)),
     };
   }
 
@@ -333,6 +336,7 @@ export class InstancesService implements OnModuleInit {
       isFilling: this.#registry.isWarmingUp,
       servingSince: this.#servingSince,
       apiKeyUses,
+      apiKeyUsesSinceMs: this.usage.startedAtMs,
       consumers: consumers.map((consumer) => this.#listIn(consumer.projectId, consumer.keys)),
     };
   }

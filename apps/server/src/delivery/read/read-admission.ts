@@ -6,6 +6,7 @@ import { linearizable } from '../../common/http/request-context';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { hashApiKey } from '../../access/projects/api-key';
 import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
+import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
 import { ApiKeys } from '../../access/projects/api-keys';
 import { ApiKeyUsage } from './api-key-usage';
 import { ReadLimit } from './read-limit';
@@ -31,8 +32,18 @@ export class ReadAdmission {
     // Authentication reads the key from here, whether it came in the path or the header.
     request.params['apiKey'] = apiKey;
     context.apiKeyProjectId = await this.authentication.authenticate(request);
+    this.usage.record({ projectId: context.apiKeyProjectId, apiKeyHash: hashApiKey(apiKey) }, context.address);
     if (isRateLimited) await this.limit.count(apiKey, request.res);
-    this.usage.record({ projectId: context.apiKeyProjectId, apiKeyHash: hashApiKey(apiKey) });
+  }
+
+  /**
+   * Admits a report that must get through even during an election, without the read barrier and the rate limit. Returns
+   * undefined if this node does not know the key in the X-API-Key header.
+   */
+  tryAdmitLocally({ headers, context }: ContextRequest): ApiKeyGrant | undefined {
+    const grant = this.apiKeys.grantOf(String(headers['x-api-key'] ?? ''));
+    if (grant) this.usage.record(grant, context.address);
+    return grant;
   }
 
   /**

@@ -5,7 +5,9 @@ import { SecretValuesModule } from '../../content/secret-values/secret-values.mo
 import { DomainEvents } from '../../storage/consensus/domain-events';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
+import { ApiKeyLog } from './api-key-log';
 import { ApiKeyUsage } from './api-key-usage';
+import { ApiKeyUsageRecorder } from './api-key-usage-recorder';
 import { FastReads } from './fast/fast-reads';
 import { FastWatches } from './fast/fast-watches';
 import { NodeReadSource } from './fast/node-read-source';
@@ -35,7 +37,9 @@ import { Watchers } from './watch/watchers';
   imports: [AuthModule, ProjectsModule, SecretValuesModule],
   controllers: [ReadController, SpringController, WatchController, MemberWatchController],
   providers: [
+    ApiKeyLog,
     ApiKeyUsage,
+    ApiKeyUsageRecorder,
     ReadAdmission,
     ReadLimit,
     ReadEndpoint,

@@ -98,6 +98,20 @@ export class AccessDto {
 
   @ApiPropertyOptional({ format: 'date-time', description: 'When a token or a replaced API key expires.' })
   readonly expiresAt?: string;
+
+  @ApiPropertyOptional({
+    example: '2026-01-31',
+    description: 'The day in UTC on which an API key was last used, up to a minute late. Absent if no use is recorded.',
+  })
+  readonly lastUsedOn?: string;
+
+  @ApiPropertyOptional({
+    example: '2026-01-01',
+    description:
+      'For an API key, the day in UTC on which the cluster began to store uses. A key without `lastUsedOn` may have ' +
+      'been used before then. Absent if the cluster has stored none yet.',
+  })
+  readonly useRecordedSince?: string;
 }
 
 export class ProjectAccessDto extends ProjectLabelDto {

@@ -1,3 +1,4 @@
+import { lastUsedOnOf, trackingStartOf } from '../../access/projects/api-key-use.rules';
 import { protectionOf } from '../../access/projects/protection.rules';
 import { groupBy } from '../../common/group-by';
 import { TimeSlicer } from '../../common/time-slicer';
@@ -70,6 +71,8 @@ export class AccessReview {
       configs: configs ?? undefined,
       hint,
       expiresAt: expiresAt ?? undefined,
+      lastUsedOn: lastUsedOnOf(this.state, key.hash),
+      useRecordedSince: trackingStartOf(this.state),
     };
   }
 }

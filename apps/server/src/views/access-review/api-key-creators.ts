@@ -5,6 +5,7 @@ import type { StateView } from '../../storage/consensus/state/state';
 
 export interface ValidApiKey {
   readonly projectId: string;
+  readonly hash: string;
   readonly name: string;
   readonly hint: string;
   /** The patterns of the permitted configs, or null for all. */
@@ -22,15 +23,16 @@ export function validApiKeysOf(state: StateView, projectId: string): readonly Va
   // The creation of an environment is recorded in its base project.
   const projectIds = [projectId, state.withDeleted(environments).get(projectId)?.parentId ?? projectId];
   const defaultKeys = Array.from(state.withDeleted(apiKeys).list('byProject', [projectId]), (key) => {
-    const { hint, expiresAt, createdAt, modIndex } = key;
+    const { hash, hint, expiresAt, createdAt, modIndex } = key;
     const origin = expiresAt === null ? { index: modIndex } : { at: createdAt, projectIds };
-    return { projectId, name: defaultKeyName, hint, configs: null, expiresAt, origin };
+    return { projectId, hash, name: defaultKeyName, hint, configs: null, expiresAt, origin };
   });
   const namedRows = [...state.withDeleted(namedApiKeys).list('byProject', [projectId])];
   const namedKeys = namedRows
     .sort((a, b) => (a.name < b.name ? -1 : 1))
-    .map(({ name, hint, configs, modIndex }) => ({
+    .map(({ hash, name, hint, configs, modIndex }) => ({
       projectId,
+      hash,
       name,
       hint,
       configs: configs?.split(',') ?? null,

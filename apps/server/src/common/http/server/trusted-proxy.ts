@@ -1,13 +1,24 @@
+import { LRUCache } from 'lru-cache';
 import type { IncomingMessage } from 'node:http';
 import proxyAddr, { compile } from 'proxy-addr';
 import type { TrustProxy } from '../../settings/trust-proxy';
 
 type TrustPredicate = (address: string, hop: number) => boolean;
 
+/** Parsing a proxy's address again for each request would slow down the fast path. */
+const maxCachedProxies = 256;
+
 /** Trusts the same proxies as Express does with this setting. */
 function compileTrust(trustProxy: Exclude<TrustProxy, false>): TrustPredicate {
   if (typeof trustProxy === 'number') return (_address, hop) => hop < trustProxy;
-  return compile([...trustProxy]);
+  const isTrusted = compile([...trustProxy]);
+  const trustedAddresses = new LRUCache<string, true>({ max: maxCachedProxies });
+  return (address, hop) => {
+    if (trustedAddresses.has(address)) return true;
+    if (!isTrusted(address, hop)) return false;
+    trustedAddresses.set(address, true);
+    return true;
+  };
 }
 
 /**

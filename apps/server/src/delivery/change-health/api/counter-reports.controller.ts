@@ -7,6 +7,7 @@ import { Public } from '../../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { ApiKeys } from '../../../access/projects/api-keys';
 import { configs } from '../../../content/configs/tables/configs.table';
+import { ReadAdmission } from '../../read/read-admission';
 import { ReportTexts } from '../../instances/report-texts';
 import { toCounters } from '../../instances/counters.dto';
 import { ProcessRegistry } from '../../instances/process-registry';
@@ -28,6 +29,7 @@ import { CounterReportDto } from './counter-report.dto';
 export class CounterReportsController {
   constructor(
     private readonly consensus: ConsensusService,
+    private readonly admission: ReadAdmission,
     private readonly apiKeys: ApiKeys,
     private readonly texts: ReportTexts,
     private readonly registry: ProcessRegistry,
@@ -63,10 +65,9 @@ export class CounterReportsController {
     'overloaded',
     'timeout',
   )
-  async report(@Body() dto: CounterReportDto, @Req() { headers, context }: ContextRequest): Promise<void> {
+  async report(@Body() dto: CounterReportDto, @Req() request: ContextRequest): Promise<void> {
     const { projectId, permitted } =
-      this.apiKeys.grantOf(String(headers['x-api-key'] ?? '')) ??
-      (await this.apiKeys.rejectInvalidKey(context.address));
+      this.admission.tryAdmitLocally(request) ?? (await this.apiKeys.rejectInvalidKey(request.context.address));
     // The leader may be unable to ask this node, so the client must report to another one.
     if (this.consensus.stateAgeMs > maxNodeAgeMs)
       reject('not-ready', { detail: 'This node has lost contact with the cluster.', retryAfterSeconds: 1 });

@@ -26,6 +26,8 @@ export interface ServedRead {
   readonly requestId: string;
   readonly projectId: string;
   readonly apiKeyHash: string;
+  /** The client's address, according to TRUST_PROXY. */
+  readonly address: string;
   readonly startedAt: number;
 }
 
@@ -150,9 +152,11 @@ export class FastReads {
     if (matchedEtag === undefined && representation.coding !== null)
       headers.push('Content-Encoding', representation.coding);
     const body = matchedEtag !== undefined || request.method === 'HEAD' ? undefined : representation.body;
+    // A client that resets its connection after the response no longer has an address.
+    const address = this.#plainRequests.addressOf(request);
     this.#writerFor(request).write(response, matchedEtag === undefined ? 200 : 304, headers, body);
     tracing()?.recordForResponse(response, 'read barrier', read.startedAt, { 'config_guardian.level': target.level });
-    const served = { requestId, projectId, apiKeyHash: keyHash, startedAt: read.startedAt };
+    const served = { requestId, projectId, apiKeyHash: keyHash, address, startedAt: read.startedAt };
     this.recorder.onResponse(request, response, served);
     // The kernel has accepted most responses in full by now.
     if (response.writableLength === 0) return this.#completions.end(response);

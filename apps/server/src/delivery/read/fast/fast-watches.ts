@@ -100,15 +100,16 @@ export class FastWatches {
       ['X-Config-Index', String(this.source.index)],
       ...limitHeaders,
     ];
+    const address = this.#plainRequests.addressOf(request);
     try {
       this.streams.open(response, { credential, keys }, headers.flat());
     } catch (error) {
       if (error instanceof Rejected) return this.#fallback(request, response);
       throw error;
     }
-    this.usage.record(credential);
+    this.usage.record(credential, address);
     (request as RoutedRequest).route = watch.route;
-    this.#logEnd(request, response, { requestId, projectId, apiKeyHash, startedAt: watch.startedAt });
+    this.#logEnd(request, response, { requestId, projectId, apiKeyHash, address, startedAt: watch.startedAt });
   }
 
   #logEnd({ method, url, headers }: IncomingMessage, response: ServerResponse, watch: ServedRead): void {

@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Settings } from '../../../common/settings/settings';
 import { corsHeadersByOrigin, variesByOrigin } from '../../../common/http/server/cors';
 import { hasValidHost } from '../../../common/http/server/host-header';
-import { createSecureRequestCheck } from '../../../common/http/server/trusted-proxy';
+import { createClientAddressResolver, createSecureRequestCheck } from '../../../common/http/server/trusted-proxy';
 import { headersOverTls, plainHeaders } from '../../../common/http/middleware/security-headers.middleware';
 
 /** The settings that determine which requests can be served before Express. */
@@ -31,12 +31,14 @@ export class PlainRequests {
   readonly vary: string;
   /** Whether the client sent the request over TLS. */
   readonly isSecure: (request: IncomingMessage) => boolean;
+  readonly #resolveAddress: (request: IncomingMessage) => string;
   /** Keyed by the request's Origin. The key undefined stands for a missing or disallowed origin. */
   readonly #headers: ReadonlyMap<string | undefined, Readonly<Record<'secure' | 'plain', Headers>>>;
 
   constructor(private readonly settings: FastReadSettings) {
     const { trustProxy, corsOrigins, isTls } = settings;
     this.isSecure = createSecureRequestCheck(trustProxy, isTls);
+    this.#resolveAddress = createClientAddressResolver(trustProxy);
     this.vary = variesByOrigin(corsOrigins) ? 'Origin, X-API-Key' : 'X-API-Key';
     this.#headers = new Map(
       [...corsHeadersByOrigin(corsOrigins)].map(([origin, headers]) => [
@@ -51,6 +53,11 @@ export class PlainRequests {
     const { headers } = request;
     if (headers['transfer-encoding'] !== undefined || headers['content-length'] !== undefined) return false;
     return hasValidHost(request) && (!this.settings.requireHttps || this.isSecure(request));
+  }
+
+  /** Returns the client's address, according to TRUST_PROXY. */
+  addressOf(request: IncomingMessage): string {
+    return this.#resolveAddress(request);
   }
 
   /** Returns the constant response headers for the request. Requests of the same kind share one array. */

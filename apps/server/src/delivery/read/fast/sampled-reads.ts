@@ -23,7 +23,7 @@ export class SampledReads implements ReadRecorder {
   ) {}
 
   onResponse({ method, url, headers }: IncomingMessage, response: ServerResponse, read: ServedRead): void {
-    this.usage.record(read);
+    this.usage.record(read, read.address);
     if (this.#count++ % sampledOneOf !== 0) return;
     const { statusCode } = response;
     const trace = tracing()?.of(response);

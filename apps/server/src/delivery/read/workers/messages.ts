@@ -3,7 +3,7 @@ import type { ConnectionLimits } from '../../../common/http/server/connection-li
 import type { KeyPair } from '../../../common/tls/key-pair';
 import type { FastReadSettings } from '../fast/plain-requests';
 import type { ServedConfig } from '../response-cache';
-import type { UsedApiKey } from '../api-key-usage';
+import type { KeyUses } from './key-uses';
 import type { ReadCounts } from './read-counts';
 
 /** The current version of a config, `unresolved` if only the node can serve it, or null if it was deleted. */
@@ -75,7 +75,7 @@ export type WorkerMessage =
   /** Requests a read barrier. `question` is a request ID, which the node returns in its reply. */
   | { readonly type: 'confirm'; readonly question: number; readonly level: ReadLevel }
   /** The reads since the last report, and the API keys that they used. */
-  | { readonly type: 'counts'; readonly counts: ReadCounts; readonly apiKeys: readonly UsedApiKey[] }
+  | { readonly type: 'counts'; readonly counts: ReadCounts; readonly apiKeys: readonly KeyUses[] }
   | { readonly type: 'log'; readonly line: object; readonly message: string }
   /** The worker rejected input that is not a valid request. */
   | { readonly type: 'problem'; readonly code: string }

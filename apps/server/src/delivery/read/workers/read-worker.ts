@@ -26,6 +26,7 @@ import { sampledOneOf } from '../fast/sampled-reads';
 import { ResponseCache } from '../response-cache';
 import { encodeFrame, FrameReader } from './frames';
 import type { HandoffMessage } from './connection-handoff';
+import { WorkerKeyUses } from './key-uses';
 import type { NodeMessage, WorkerMessage, WorkerSettings } from './messages';
 import { NodeProxy } from './node-proxy';
 import { WorkerCounts } from './read-counts';
@@ -43,7 +44,7 @@ const log = { info: (line: object, message: string) => void sendToNode({ type: '
 const noLimit: ReadLimiter = { tryCount: () => [] };
 const replica = new Replica((requestId, level) => void sendToNode({ type: 'confirm', question: requestId, level }));
 const counts = new WorkerCounts();
-const projectIdsByUsedKey = new Map<string, string>();
+const keyUses = new WorkerKeyUses();
 let connections = 0;
 let server: Server | undefined;
 let requests: OpenRequests | undefined;
@@ -56,7 +57,7 @@ class WorkerReadRecorder implements ReadRecorder {
     const { method = '', url, route } = request as IncomingMessage & { readonly route?: { readonly path: string } };
     const seconds = (performance.now() - read.startedAt) / 1000;
     counts.add({ method, route: route?.path ?? 'none', status: String(statusCode) }, seconds);
-    projectIdsByUsedKey.set(read.apiKeyHash, read.projectId);
+    keyUses.add(read, read.address);
     if (this.#count++ % sampledOneOf !== 0) return;
     const line = { ...accessLine({ ...read, method, url, statusCode, headers: request.headers }), sampledOneOf };
     log.info(line, 'request completed');
@@ -64,9 +65,7 @@ class WorkerReadRecorder implements ReadRecorder {
 }
 
 function reportReads(): void {
-  const apiKeys = Array.from(projectIdsByUsedKey, ([apiKeyHash, projectId]) => ({ apiKeyHash, projectId }));
-  sendToNode({ type: 'counts', counts: counts.drain(), apiKeys });
-  projectIdsByUsedKey.clear();
+  sendToNode({ type: 'counts', counts: counts.drain(), apiKeys: keyUses.drain() });
 }
 
 /** Sampled requests go to the node, because only the node creates spans. */

@@ -165,7 +165,8 @@ export class ReadWorkers implements OnModuleDestroy {
       case 'confirm':
         return this.feed.confirm(channel, message.question, message.level);
       case 'counts':
-        for (const apiKey of message.apiKeys) this.usage.record(apiKey);
+        for (const apiKey of message.apiKeys)
+          for (const [address, count] of apiKey.countsByAddress) this.usage.record(apiKey, address, count);
         return this.#count(message.counts);
       case 'log':
         return this.logger.logger.info(message.line, message.message);

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { permitsAny } from '../../../access/projects/api-key-grant';
 import { ApiKeys } from '../../../access/projects/api-keys';
+import { ReadAdmission } from '../../read/read-admission';
 import type { ContextRequest } from '../../../common/http/request-context';
 import { reject } from '../../../common/problems/rejected';
 import { isActive } from '../../../content/write-gate/rollout.rules';
@@ -40,6 +41,7 @@ export class HealthReports {
 
   constructor(
     private readonly consensus: ConsensusService,
+    private readonly admission: ReadAdmission,
     private readonly apiKeys: ApiKeys,
     private readonly registry: ProcessRegistry,
     private readonly tracker: HolderTracker,
@@ -47,10 +49,9 @@ export class HealthReports {
   ) {}
 
   /** For a rejection, resolves only once the rollout has ended, so that an accepted rejection is never lost. */
-  async accept(dto: HealthReportDto, { headers, context }: ContextRequest): Promise<void> {
+  async accept(dto: HealthReportDto, request: ContextRequest): Promise<void> {
     const grant =
-      this.apiKeys.grantOf(String(headers['x-api-key'] ?? '')) ??
-      (await this.apiKeys.rejectInvalidKey(context.address));
+      this.admission.tryAdmitLocally(request) ?? (await this.apiKeys.rejectInvalidKey(request.context.address));
     const { projectId, permitted } = grant;
     this.#requireUpToDateNode(dto.attempt);
     const { state } = this.consensus;
