@@ -11091,7 +11091,7 @@ components:
         code:
           type: string
           example: secret-replaced
-          description: One of `config-emptied`, `config-shrunk`, `deletes-followed-config`, `plain-password`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `placeholder-unresolved`, `cipher-unresolved`, `boolean-becomes-flag`, `flag-malformed`, `halted-change-repeated`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `key-in-use`, `not-checked`, `rotation-halted`, `restarts-stopped`, `expiry-ended`, `field-misspelled`, `spring-property-duplicated`. Later releases may add codes.
+          description: One of `config-emptied`, `config-shrunk`, `deletes-followed-config`, `plain-password`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `placeholder-unresolved`, `cipher-unresolved`, `boolean-becomes-flag`, `flag-malformed`, `flag-id-whitespace`, `halted-change-repeated`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `key-in-use`, `not-checked`, `rotation-halted`, `restarts-stopped`, `expiry-ended`, `field-misspelled`, `spring-property-duplicated`. Later releases may add codes.
         level:
           type: string
           enum:

@@ -91,6 +91,20 @@ export const malformedVectors: readonly FlagVector[] = Object.keys(malformed).ma
 
 export const flagVectors: readonly FlagVector[] = [...wellFormedVectors, ...malformedVectors];
 
+/** What OpenFeature gets for a `$flag` object, from the provider and from the agent. */
+export const reasonVectors: readonly (FlagVector & { readonly reason: string })[] = [
+  { path: 'flags/disabled', id: 'acme', isOn: false, reason: 'DISABLED' },
+  { path: 'flags/listed', id: 'acme', isOn: true, reason: 'TARGETING_MATCH' },
+  { path: 'flags/listed', id: 'both', isOn: false, reason: 'TARGETING_MATCH' },
+  { path: 'flags/all', id: 'acme', isOn: false, reason: 'TARGETING_MATCH' },
+  { path: 'above/digits', id: '42', isOn: true, reason: 'SPLIT' },
+  { path: 'at/digits', id: '42', isOn: false, reason: 'SPLIT' },
+  { path: 'flags/listed', id: 'other', isOn: false, reason: 'DEFAULT' },
+  { path: 'flags/all', id: 'other', isOn: true, reason: 'DEFAULT' },
+  { path: 'flags/most', id: '', isOn: false, reason: 'DEFAULT' },
+  { path: 'malformed/misspelled', id: 'acme', isOn: false, reason: 'DEFAULT' },
+];
+
 /** Returns the vectors for which the evaluator gives another answer. */
 export async function findDisagreements(
   evaluate: (vector: FlagVector) => unknown,

@@ -1,3 +1,4 @@
+import type { FlagResult } from './common/flag-rule';
 import { ConfigError } from './common/config-error';
 import type { ConfigValue } from './common/config-value';
 import type { ConfigChange, Listener, GlobalListener } from './values/listeners';
@@ -90,7 +91,12 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
    * on. A missing or malformed flag is off, and is logged once. It counts as a read of the config.
    */
   isEnabled(path: string, id?: string | number | null): boolean {
-    return this.#values.flags.isEnabled(path, String(id ?? ''));
+    return this.evaluateFlag(path, id).isOn;
+  }
+
+  /** Like `isEnabled`, with the reason for the result. */
+  evaluateFlag(path: string, id?: string | number | null): FlagResult {
+    return this.#values.flags.evaluate(path, String(id ?? ''));
   }
 
   /** Whether `get` has a value for the key. */

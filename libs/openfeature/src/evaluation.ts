@@ -1,4 +1,4 @@
-import type { LiveConfigs } from '@config-guardian/client';
+import type { FlagResult, LiveConfigs } from '@config-guardian/client';
 import { FlagNotFoundError, ParseError, StandardResolutionReasons, TypeMismatchError } from '@openfeature/server-sdk';
 import type { ResolutionDetails } from '@openfeature/server-sdk';
 import { isContainer, parseFlag, valueAt } from './flag-path';
@@ -31,7 +31,8 @@ export function evaluate<Value>(
   const stored = path && valueAt(configs.get(path.key), path.tokens);
   if (!path || stored === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found or not permitted.`);
   const isTargeted = type === 'boolean' && isContainer(stored) && Object.hasOwn(stored, '$flag');
-  const value = isTargeted ? configs.isEnabled(flag, targetingKey) : stored;
+  const targeted = isTargeted ? configs.evaluateFlag(flag, targetingKey) : undefined;
+  const value = targeted ? targeted.isOn : stored;
   const actualType = value === null ? 'null' : typeof value;
   if (actualType !== type) {
     // If the flag never had this type, the mistake is in the caller and not in a change.
@@ -39,16 +40,37 @@ export function evaluate<Value>(
     throw new TypeMismatchError(`${flag} has type ${actualType}, not ${type}.`);
   }
   resolvedTypes.set(flag, type);
-  const version = configs.version(path.key);
+  const details = targeted ? describeTargeted(configs, path.key, targeted) : describeStatic(configs, path.key);
+  return { value: value as Value, ...details };
+}
+
+type Details = Omit<ResolutionDetails<never>, 'value'>;
+
+function describeStatic(configs: LiveConfigs, key: string): Details {
+  const version = configs.version(key);
   return {
-    value: value as Value,
-    reason: reasonOf(configs, version),
-    ...(version !== undefined && { variant: `${version}${configs.isCandidate(path.key) ? '-candidate' : ''}` }),
+    reason: reasonOf(configs, version, StandardResolutionReasons.STATIC),
+    ...(version !== undefined && { variant: `${version}${configs.isCandidate(key) ? '-candidate' : ''}` }),
     flagMetadata: { index: configs.status.index },
   };
 }
 
-function reasonOf(configs: LiveConfigs, version: number | undefined): string {
+/** The variant tells users apart, so the version is in the metadata. */
+function describeTargeted(configs: LiveConfigs, key: string, { isOn, reason }: FlagResult): Details {
+  const version = configs.version(key);
+  return {
+    reason: reasonOf(configs, version, reason),
+    variant: isOn ? 'on' : 'off',
+    flagMetadata: {
+      index: configs.status.index,
+      ...(version !== undefined && { version }),
+      ...(configs.isCandidate(key) && { isCandidate: true }),
+    },
+  };
+}
+
+/** A value from the `defaults` option has no version. */
+function reasonOf(configs: LiveConfigs, version: number | undefined, currentReason: string): string {
   if (version === undefined) return StandardResolutionReasons.DEFAULT;
-  return isStale(configs) ? StandardResolutionReasons.STALE : StandardResolutionReasons.STATIC;
+  return isStale(configs) ? StandardResolutionReasons.STALE : currentReason;
 }

@@ -2,7 +2,7 @@ import type { LiveConfigs } from '@config-guardian/client';
 import { fromValues } from '@config-guardian/client';
 import { OpenFeature, ProviderEvents, ProviderStatus } from '@openfeature/server-sdk';
 import type { Client, JsonValue } from '@openfeature/server-sdk';
-import { findDisagreements, flagConfigs } from '../../../test/conformance/flag-vectors';
+import { findDisagreements, flagConfigs, reasonVectors } from '../../../test/conformance/flag-vectors';
 import { eventually } from '../../../test/support/common/eventually';
 import { ScriptedNode } from '../../client/test/scripted-node';
 import { ConfigGuardianProvider } from '../src';
@@ -74,7 +74,31 @@ describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
       ),
     ).toEqual([]);
     const malformed = await client.getBooleanDetails('malformed#/misspelled', true, { targetingKey: 'acme' });
-    expect(malformed).toMatchObject({ value: false, reason: 'STATIC' });
+    expect(malformed).toMatchObject({ value: false, reason: 'DEFAULT' });
+  });
+
+  it.each(reasonVectors)('gives the reason $reason for $path and "$id"', async ({ path, id = '', isOn, reason }) => {
+    jest.spyOn(process, 'emitWarning').mockImplementation();
+    const client = await createClient(fromValues(flagConfigs));
+    expect(await client.getBooleanDetails(path, !isOn, { targetingKey: id })).toEqual({
+      flagKey: path,
+      value: isOn,
+      reason,
+      variant: isOn ? 'on' : 'off',
+      flagMetadata: { index: 1, version: 1 },
+    });
+  });
+
+  it('reports a targeted flag as STALE if the values are, and a candidate in its metadata', async () => {
+    const configs = fromValues(flagConfigs);
+    const client = await createClient(configs);
+    jest.spyOn(configs, 'status', 'get').mockReturnValue({ source: 'cache', index: 1, ageMs: 60_000 });
+    jest.spyOn(configs, 'isCandidate').mockReturnValue(true);
+    expect(await client.getBooleanDetails('whole', false, { targetingKey: 'acme' })).toMatchObject({
+      reason: 'STALE',
+      variant: 'on',
+      flagMetadata: { version: 1, isCandidate: true },
+    });
   });
 
   it('ignores the evaluation context for plain values', async () => {

@@ -48,7 +48,7 @@ export { nodeHealthOf } from './product/node-health';
 export { formatLastUse } from './text/key-use';
 export { firstInvalidLine } from './text/invalid-line';
 export { maxQuotedLength, shorten, sliceWellFormed } from './text/shorten';
-export { describeOuterWhitespace } from './text/outer-whitespace';
+export { describeOuterWhitespace, hasOuterWhitespace, trimOuterWhitespace } from './text/outer-whitespace';
 export { spellingDistance } from './text/spelling-distance';
 export { compareEnvironments, isProductionName, stageOfEnvironment, stageRankOf } from './product/environment-stage';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';

@@ -1,7 +1,8 @@
 import type { ConfigValue } from '../common/config-value';
 import type { Flag, FlagPath } from '../common/flag';
 import { parseFlag, parseFlagPath } from '../common/flag';
-import { isFlagOn } from '../common/flag-rule';
+import type { FlagResult } from '../common/flag-rule';
+import { evaluateFlag } from '../common/flag-rule';
 
 /** A service may build paths from its callers' input, so both are limited. */
 const maxCachedPaths = 10_000;
@@ -23,7 +24,7 @@ export class Flags {
     private readonly warn: (message: string) => void,
   ) {}
 
-  isEnabled(pathText: string, id: string): boolean {
+  evaluate(pathText: string, id: string): FlagResult {
     let cached = this.#cache.get(pathText);
     const path = cached?.path ?? parseFlagPath(pathText);
     if (!path) return this.#reportInvalid(pathText);
@@ -33,14 +34,15 @@ export class Flags {
       if (this.#cache.size >= maxCachedPaths) this.#cache.clear();
       this.#cache.set(pathText, cached);
     }
-    return cached.flag ? isFlagOn(cached.flag, path.name, id) : this.#reportInvalid(path.name);
+    return cached.flag ? evaluateFlag(cached.flag, path.name, id) : this.#reportInvalid(path.name);
   }
 
-  #reportInvalid(path: string): false {
-    if (this.#warnedPaths.has(path) || this.#warnedPaths.size >= maxWarnings) return false;
-    this.#warnedPaths.add(path);
-    this.warn(`The flag ${JSON.stringify(path)} is missing or malformed, so it is off. Check it with cg flag check.`);
-    return false;
+  #reportInvalid(path: string): FlagResult {
+    if (!this.#warnedPaths.has(path) && this.#warnedPaths.size < maxWarnings) {
+      this.#warnedPaths.add(path);
+      this.warn(`The flag ${JSON.stringify(path)} is missing or malformed, so it is off. Check it with cg flag check.`);
+    }
+    return evaluateFlag(undefined, path, '');
   }
 }
 

@@ -1,5 +1,6 @@
 import { findFlagRisks } from '../warnings/flag-risks';
 import { inferSchema } from './infer-schema';
+import type { JsonObject } from './json-value';
 import { parseStored } from './parse-json';
 import { summarizeValue } from './value-summary';
 
@@ -41,6 +42,22 @@ it('warns about the malformed flags that a write adds or changes', () => {
   ]);
   expect(findFlagRisks({ projectId: 'p', key: 'beta', before: undefined, after: misspelled })).toMatchObject([
     { code: 'flag-malformed', pointer: '' },
+  ]);
+});
+
+it('warns once for each list about the IDs with surrounding whitespace that a write adds', () => {
+  const flag = (lists: JsonObject): JsonObject => ({ $flag: { enabled: true, ...lists } });
+  const before = { kept: flag({ deny: ['acme '] }), moved: flag({ allow: ['acme '] }) };
+  const after = {
+    kept: flag({ deny: ['Acme Inc', 'acme '] }),
+    moved: flag({ deny: ['acme '] }),
+    added: flag({ allow: ['ok', '\u00a0ada', 'bob\n'], deny: [{ $secret: 'customer' }, 'eve\u200b'] }),
+    plain: { deny: ['acme '] },
+  };
+  expect(findFlagRisks({ projectId: 'p', key: 'flags', before, after })).toMatchObject([
+    { code: 'flag-id-whitespace', level: 'risk', pointer: '/moved/$flag/deny/0' },
+    { pointer: '/added/$flag/allow/1', message: expect.stringContaining('(2 IDs in that list do)') },
+    { pointer: '/added/$flag/deny/1', message: expect.not.stringContaining('eve') },
   ]);
 });
 

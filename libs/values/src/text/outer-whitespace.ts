@@ -13,6 +13,17 @@ function nameOf(character: string | undefined): string | undefined {
   return whitespaceNames[character] ?? `the invisible character U+${code}`;
 }
 
+/** Like `trim`, but also removes zero-width characters. */
+export function trimOuterWhitespace(text: string): string {
+  let start = 0;
+  let end = text.length;
+  while (start < end && whitespace.test(text.charAt(start))) start += 1;
+  while (end > start && whitespace.test(text.charAt(end - 1))) end -= 1;
+  return text.slice(start, end);
+}
+
+export const hasOuterWhitespace = (text: string): boolean => trimOuterWhitespace(text) !== text;
+
 /**
  * A warning about whitespace around a secret, which cannot be seen once it is stored. The final line break of a
  * multi-line value is normal: keys and certificates need it.

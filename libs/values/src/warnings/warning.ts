@@ -13,6 +13,7 @@ export const warningLevels = {
   'cipher-unresolved': 'risk',
   'boolean-becomes-flag': 'risk',
   'flag-malformed': 'risk',
+  'flag-id-whitespace': 'risk',
   'halted-change-repeated': 'risk',
   'rollout-interrupted': 'risk',
   'expiry-changed': 'risk',

@@ -9,6 +9,7 @@ import {
   findDisagreements,
   flagConfigs,
   malformedVectors,
+  reasonVectors,
 } from '../../../../../test/conformance/flag-vectors';
 import { FakeAgentValues } from '../../../../../test/support/cli/fake-agent-values';
 import { readResponse } from '../../../../../test/support/http/raw-http';
@@ -61,9 +62,9 @@ describe('flags for some users at the OFREP endpoint', () => {
   const configs = { ...flagConfigs, numeric: { $flag: { enabled: true, allow: ['42', '9007199254740993'] } } };
   const texts = Object.entries(configs).map(([key, content]) => [key, JSON.stringify(content)] as const);
   const warnings: string[] = [];
+  const values = new FakeAgentValues(Object.fromEntries(texts));
   let port: OpenPort;
   beforeAll(async () => {
-    const values = new FakeAgentValues(Object.fromEntries(texts));
     const warn = (message: string): void => void warnings.push(message);
     port = await openPort({ listen: '127.0.0.1:0', allowRemote: false }, values, { warn });
   });
@@ -88,6 +89,25 @@ describe('flags for some users at the OFREP endpoint', () => {
     for (const evaluate of [evaluateOne, evaluateAll])
       expect((await findDisagreements(evaluate)).map(({ path }) => path)).toEqual(plainPaths);
     expect(warnings).toHaveLength(malformedVectors.length - plainPaths.length);
+  });
+
+  it.each(reasonVectors)('have the reason $reason for $path and "$id"', async ({ path, id, isOn, reason }) => {
+    const result = { key: path, value: isOn, reason, variant: isOn ? 'on' : 'off' };
+    expect(await (await post(`/${path}`, id)).json()).toEqual({ ...result, metadata: { version: 3, index: 7 } });
+    const all = (await (await post('', id)).json()) as { readonly flags: readonly object[] };
+    expect(all.flags).toContainEqual({ ...result, metadata: { version: 3 } });
+  });
+
+  it('do not include plain booleans, which stay static', async () => {
+    expect(await (await post('/flags/off', 'acme')).json()).toMatchObject({ reason: 'STATIC', variant: '3' });
+  });
+
+  it('follow a candidate, which has the version beneath it, and say so in the metadata', async () => {
+    await post('/whole', 'acme');
+    const candidate = { text: '{"$flag":{"enabled":false}}', version: 3, isCandidate: true };
+    jest.spyOn(values, 'get').mockReturnValueOnce(candidate);
+    const metadata = { version: 3, isCandidate: true };
+    expect(await (await post('/whole', 'acme')).json()).toMatchObject({ value: false, metadata });
   });
 
   it.each([

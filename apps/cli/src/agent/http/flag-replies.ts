@@ -1,18 +1,17 @@
-import type { JsonValue } from '@config-guardian/values';
+import type { JsonObject, JsonValue } from '@config-guardian/values';
 import {
   appendToken,
   hasFlagMarker,
   isJsonArray,
   isJsonObject,
   jsonText,
-  parseStored,
   pointerOf,
-  targetedFlagOf,
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
-import { isFlagOn } from '../../../../../libs/client/src/common/flag-rule';
+import { evaluateFlag } from '../../../../../libs/client/src/common/flag-rule';
 import type { AgentValues } from '../agent-values';
+import type { ParsedConfig, ParsedConfigs } from './parsed-configs';
 import type { Reply } from './reply';
 import { etagOf } from './reply';
 import type { ServedConfig } from './served-configs';
@@ -22,15 +21,33 @@ import { RequestError } from './request-error';
 
 /**
  * Implements the part of the OpenFeature Remote Evaluation Protocol (OFREP) that providers use. Some providers fail if
- * optional fields are absent, or on reasons that their SDK does not know, so every response has the same fields and one
- * of only two reasons.
+ * optional fields are absent, or on reasons that their SDK does not know, so every response has the same fields and a
+ * standard reason.
  */
 
 export interface FlagContext {
   /** Empty if the request has none. */
   readonly targetingKey: string;
   readonly onMalformed: (flag: string) => void;
+  readonly parsedConfigs: ParsedConfigs;
 }
+
+interface FlagConfig extends ServedConfig {
+  readonly parsed: ParsedConfig;
+}
+
+/** The fields of a response, other than the flag's key. */
+interface Evaluation {
+  readonly value?: JsonValue;
+  readonly reason: string;
+  readonly variant: string;
+  readonly metadata: JsonObject;
+}
+
+const withParsed = (config: ServedConfig, { parsedConfigs }: FlagContext): FlagConfig => ({
+  ...config,
+  parsed: parsedConfigs.of(config),
+});
 
 /** Evaluates one flag: a config (`checkout`) or a path inside it (`checkout/port`). */
 export function flagReply(values: AgentValues, flag: string, context: FlagContext): Reply {
@@ -44,68 +61,64 @@ export function flagReply(values: AgentValues, flag: string, context: FlagContex
     );
   const tokens = tokensOf(pointer);
   if (!tokens) fail(400, 'malformed-request', `Invalid flag ${flag}: escape ~ in a field name as ~0, and / as ~1.`);
-  const config = requireConfig(values, key);
-  const content = parseStored(config.text);
+  const config = withParsed(requireConfig(values, key), context);
+  const { content } = config.parsed;
   // The Ruby provider encodes a space as a plus sign.
   const storedTokens = valueAt(content, tokens) === undefined ? plusToSpace(tokens) : tokens;
   const value = valueAt(content, storedTokens);
   if (value === undefined) fail(404, 'config-not-found', `${key} has no value at ${pointer}.`);
-  const result = evaluate(key + pointerOf(storedTokens), value, context);
-  return { body: serializeFlag(flag, result, config, { index: values.status.index }) };
+  const { metadata, ...result } = evaluate(config, key + pointerOf(storedTokens), value, context);
+  return { body: jsonText({ key: flag, ...result, metadata: { ...metadata, index: values.status.index } }) };
 }
 
-/** Turns a `$flag` object into a boolean, and returns any other value unchanged. */
-function evaluate(name: string, value: JsonValue, { targetingKey, onMalformed }: FlagContext): JsonValue {
-  if (!hasFlagMarker(value)) return value;
-  const flag = targetedFlagOf(value);
-  if (flag) return isFlagOn(flag, name, targetingKey);
-  onMalformed(name);
-  return false;
+function evaluate(config: FlagConfig, name: string, value: JsonValue, context: FlagContext): Evaluation {
+  if (hasFlagMarker(value)) return evaluateTargeted(config, name, value, context);
+  const version = { variant: variantOf(config), metadata: {} };
+  // Providers cannot represent null. For a disabled flag, they return the default from the service's code.
+  return value === null ? { reason: 'DISABLED', ...version } : { value, reason: 'STATIC', ...version };
+}
+
+/** Turns a `$flag` object into a boolean. The variant tells users apart, so the version is in the metadata. */
+function evaluateTargeted(config: FlagConfig, name: string, value: JsonValue, context: FlagContext): Evaluation {
+  const { parsed, version, isCandidate } = config;
+  const flag = parsed.flagOf(value);
+  if (!flag) context.onMalformed(name);
+  const { isOn, reason } = evaluateFlag(flag, name, context.targetingKey);
+  const metadata = { ...(version !== null && { version }), ...(isCandidate && { isCandidate }) };
+  return { value: isOn, reason, variant: isOn ? 'on' : 'off', metadata };
 }
 
 const plusToSpace = (tokens: readonly string[]): readonly string[] => tokens.map((token) => token.replaceAll('+', ' '));
 
 /** Lists every config and every path inside it, for providers that fetch all flags in bulk and cache them. */
 export function flagsReply(values: AgentValues, context: FlagContext): Reply {
-  const configs = allConfigs(values);
-  const dependsOnKey = configs.some(({ text }) => text.includes('"$flag"'));
+  const configs = allConfigs(values).map((config) => withParsed(config, context));
+  const dependsOnKey = configs.some(({ parsed }) => parsed.mayHaveFlags);
   return {
     etag: etagOf([
       dependsOnKey ? context.targetingKey : '',
-      ...configs.flatMap((config) => [config.key, config.text, variantOf(config)]),
+      ...configs.flatMap((config) => [config.key, config.parsed.digest, variantOf(config)]),
     ]),
     body: serializeFlags(configs, context),
   };
 }
 
-function* serializeFlags(configs: readonly ServedConfig[], context: FlagContext): Generator<string> {
+function* serializeFlags(configs: readonly FlagConfig[], context: FlagContext): Generator<string> {
   let separator = '{"flags":[';
   for (const config of configs)
-    for (const flag of flagsIn(config, config.key, parseStored(config.text), context)) {
+    for (const flag of flagsIn(config, config.key, config.parsed.content, context)) {
       yield separator + flag;
       separator = ',';
     }
   yield separator === ',' ? ']}' : '{"flags":[]}';
 }
 
-function* flagsIn(config: ServedConfig, flag: string, stored: JsonValue, context: FlagContext): Generator<string> {
-  const value = evaluate(flag, stored, context);
-  yield serializeFlag(flag, value, config, {});
+function* flagsIn(config: FlagConfig, flag: string, stored: JsonValue, context: FlagContext): Generator<string> {
+  const evaluation = evaluate(config, flag, stored, context);
+  yield jsonText({ key: flag, ...evaluation });
+  const { value = null } = evaluation;
   const children = isJsonArray(value) || isJsonObject(value) ? Object.entries<JsonValue>(value) : [];
   for (const [name, child] of children) yield* flagsIn(config, appendToken(flag, name), child, context);
-}
-
-/**
- * Serializes one flag. Providers cannot represent null, so a null value is reported as disabled, which makes them
- * return the default from the service's code.
- */
-function serializeFlag(key: string, value: JsonValue, config: ServedConfig, metadata: object): string {
-  return jsonText({
-    key,
-    ...(value === null ? { reason: 'DISABLED' } : { value, reason: 'STATIC' }),
-    variant: variantOf(config),
-    metadata,
-  });
 }
 
 const variantOf = ({ version, isCandidate }: ServedConfig): string =>

@@ -1,7 +1,9 @@
 import type { IncomingMessage } from 'node:http';
 import { type JsonValue, jsonText, parseStored, RawNumber, valueAt } from '@config-guardian/values';
 import type { AgentValues } from '../agent-values';
+import type { FlagContext } from './flag-replies';
 import { type OpenPort, type PortSettings, openListener, readBody } from './listener';
+import { ParsedConfigs } from './parsed-configs';
 import { type Reply, sendReply } from './reply';
 import { RequestError } from './request-error';
 import { errorReply, findRoute } from './routes';
@@ -27,11 +29,12 @@ export function openPort(
     warnedFlags.add(flag);
     warn?.(`The flag ${JSON.stringify(flag)} is malformed, so it is off. Check it with cg flag check.`);
   };
+  const flagContext = { onMalformed, parsedConfigs: new ParsedConfigs(values) };
   return openListener(settings, {
     maxConnections,
     respond: async (request, response) => {
       if (request.url?.startsWith('/spring/')) onSpringRead?.();
-      await sendReply(request, response, await replyTo(request, values, onMalformed));
+      await sendReply(request, response, await replyTo(request, values, flagContext));
     },
     errorReply: ({ url = '' }, error) => errorReply(url.split('?')[0] ?? '', error),
   });
@@ -40,13 +43,13 @@ export function openPort(
 async function replyTo(
   request: IncomingMessage,
   values: AgentValues,
-  onMalformed: (flag: string) => void,
+  flagContext: Omit<FlagContext, 'targetingKey'>,
 ): Promise<Reply> {
   const [path = '', query] = (request.url ?? '').split('?');
   const { method, handle } = findRoute(path);
   if ((request.method === 'HEAD' ? 'GET' : request.method) !== method) rejectMethod(method);
   if (method === 'GET') return handle(values, new URLSearchParams(query), request.headers.accept);
-  return handle(values, { targetingKey: targetingKeyOf(await readJson(request)), onMalformed });
+  return handle(values, { ...flagContext, targetingKey: targetingKeyOf(await readJson(request)) });
 }
 
 function rejectMethod(method: 'GET' | 'POST'): never {

@@ -1,4 +1,12 @@
-import { describeAudience, isPercent, parseStored, pointerOf, targetedFlagOf } from '@config-guardian/values';
+import {
+  describeAudience,
+  hasOuterWhitespace,
+  isPercent,
+  parseStored,
+  pointerOf,
+  targetedFlagOf,
+  trimOuterWhitespace,
+} from '@config-guardian/values';
 import type { Flag } from '@config-guardian/values';
 import { isFlagOn } from '../../../../../../libs/client/src/common/flag-rule';
 import { useState } from 'react';
@@ -11,11 +19,11 @@ import { FieldFrame } from './field-frame';
 import type { FieldProps } from './field-props';
 import './flag-field.css';
 
-/** Returns a well-formed `$flag` object's flag, unless a list with one ID per line would change one of its IDs. */
+/** Returns a well-formed `$flag` object's flag, unless a list with one ID per line would split or drop an ID. */
 export function editableFlagIn(json: JsonNode): Flag | undefined {
   if (kindOf(json) !== 'object' || fieldsOf(json)[0]?.name !== '$flag') return undefined;
   const flag = targetedFlagOf(parseStored(textOf(json)));
-  const fitsOnLine = (id: string): boolean => parseIds(id)[0] === id;
+  const fitsOnLine = (id: string): boolean => parseIds(id)[0] === trimOuterWhitespace(id);
   return flag && [...flag.allow, ...flag.deny].every(fitsOnLine) ? flag : undefined;
 }
 
@@ -32,7 +40,7 @@ export function MalformedFlagWarning({ json, label }: Pick<FieldProps, 'json' | 
 }
 
 function parseIds(text: string): readonly string[] {
-  const lines = text.split(/[\r\n]/).map((line) => line.trim());
+  const lines = text.split(/[\r\n]/).map(trimOuterWhitespace);
   return [...new Set(lines.filter((line) => line !== ''))];
 }
 
@@ -79,21 +87,33 @@ function IdsInput({ label, ids, onChange }: IdsInputProps) {
   // An external change to the value, such as an undo, discards the typed text.
   const text = parseIds(typedText).join('\n') === currentText ? typedText : currentText;
   return (
-    <label>
-      {label}
-      <textarea
-        rows={Math.min(8, text.split('\n').length + 1)}
-        placeholder="One ID per line"
-        spellCheck={false}
-        autoCapitalize="off"
-        readOnly={isReadOnly}
-        value={text}
-        onChange={({ currentTarget }) => {
-          setTypedText(currentTarget.value);
-          onChange(parseIds(currentTarget.value));
-        }}
-      />
-    </label>
+    <div>
+      <label>
+        {label}
+        <textarea
+          rows={Math.min(8, text.split('\n').length + 1)}
+          placeholder="One ID per line"
+          spellCheck={false}
+          autoCapitalize="off"
+          readOnly={isReadOnly}
+          value={text}
+          onChange={({ currentTarget }) => {
+            setTypedText(currentTarget.value);
+            onChange(parseIds(currentTarget.value));
+          }}
+        />
+      </label>
+      {ids.some(hasOuterWhitespace) && (
+        <span role="alert" className="error">
+          An ID begins or ends with whitespace, so it does not match.{' '}
+          {!isReadOnly && (
+            <button type="button" className="link" onClick={() => onChange(parseIds(currentText))}>
+              Remove the whitespace
+            </button>
+          )}
+        </span>
+      )}
+    </div>
   );
 }
 
@@ -137,7 +157,7 @@ function PercentInput({ percent, onChange }: { readonly percent: number; readonl
 /** Evaluates the flag as it is in the form, including unpublished edits. */
 function IdTester({ flag, name }: { readonly flag: Flag; readonly name: string }) {
   const [text, setText] = useState('');
-  const id = text.trim();
+  const id = trimOuterWhitespace(text);
   return (
     <div>
       <label>
