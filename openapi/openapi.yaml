@@ -539,7 +539,7 @@ paths:
 
         The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node with Last-Event-ID.
 
-        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change. An instance that restarts in turns sends `X-Config-Turns: 1`.
+        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change. An instance that restarts in turns sends `X-Config-Turns: 1`, and one whose fallback file has a problem sends its code in `X-Config-Fallback`.
       operationId: watchByHeader
       parameters:
         - $ref: "#/components/parameters/consistency"
@@ -611,7 +611,7 @@ paths:
 
         The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node with Last-Event-ID.
 
-        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change. An instance that restarts in turns sends `X-Config-Turns: 1`.
+        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change. An instance that restarts in turns sends `X-Config-Turns: 1`, and one whose fallback file has a problem sends its code in `X-Config-Fallback`.
       operationId: watchByPath
       parameters:
         - $ref: "#/components/parameters/apiKey"
@@ -22161,6 +22161,14 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ValueFailureDto"
+        fallbackProblem:
+          type: string
+          enum:
+            - missing
+            - unreadable
+            - invalid
+            - incomplete
+          description: What was wrong with its fallback file when it started. A new instance with this file cannot be relied on to start during an outage. The instance's log has the details.
         unreadKeys:
           description: The configs whose current value the instance uses only after a restart.
           type: array

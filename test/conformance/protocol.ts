@@ -8,6 +8,7 @@ export interface Options {
   readonly group?: string;
   readonly apiKey?: string;
   readonly cacheFile?: string;
+  readonly fallback?: string;
   readonly overrides?: string;
   readonly defaults?: Readonly<Record<string, unknown>>;
   readonly waitMs?: number;

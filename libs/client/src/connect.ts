@@ -11,6 +11,7 @@ import { ConfigError } from './common/config-error';
 import { Confirmations } from './connection/confirmations';
 import { Connection, describeUnavailable } from './connection/connection';
 import { DefaultsCheck } from './connection/defaults-check';
+import { FallbackFile } from './values/fallback-file';
 import { HealthFeed } from './connection/health-feed';
 import { HealthReports } from './rollouts/health-reports';
 import { InitialRead } from './connection/initial-read';
@@ -40,7 +41,7 @@ import { WindowReports } from './change-health/window-reports';
 export type { FailureKind } from './values/failures';
 export { ignoreInGit } from './values/ignore-in-git';
 export { ReadKeys } from './values/read-keys';
-export { parseProject, parseUnavailable } from './values/received-config';
+export { outageAfterMs } from './connection/connection';
 export type { Clock, ServiceReport };
 export type { TurnResponse } from './restarts/turn-routes';
 
@@ -65,6 +66,8 @@ export interface ExternalService {
    * a running instance of the same name. A rejected API key fails its start, instead of counting as an outage.
    */
   readonly readsOnce?: boolean;
+  /** The configs without which a fallback file is ignored. By default, these are the `keys` that have no default. */
+  readonly requiredKeys?: readonly string[];
   /** Whether the next start may use these published values. If not, the cache file keeps its old ones. */
   readonly mayCache?: CacheCheck;
   readonly onCacheRead?: (configs: readonly ReceivedConfig[]) => void;
@@ -78,12 +81,6 @@ export interface ExternalService {
   readonly findUnreadKeys?: (() => readonly string[]) | undefined;
 }
 
-/** The contents of the agent's `--fallback` file. */
-export interface Fallback {
-  readonly path: string;
-  readonly configs: readonly ReceivedConfig[];
-}
-
 /** Dependencies that tests and the agent can replace. */
 export interface Runtime {
   readonly clock: Clock;
@@ -91,7 +88,6 @@ export interface Runtime {
   /** Measures another process instead of this one, whatever the `signals` option is. */
   readonly signalSource?: SignalSource | undefined;
   readonly service?: ExternalService | undefined;
-  readonly fallback?: Fallback | undefined;
 }
 
 export const systemRuntime: Runtime = { clock: systemClock, random: Math.random };
@@ -100,8 +96,8 @@ const maxExtraWaitMs = 2_000;
 
 /**
  * Connects to Config Guardian and resolves with a project's configs, which are then kept up to date. If no node
- * responds within `waitMs`, falls back to the cache file and then to the defaults. Rejects with `no-values` if neither
- * is available.
+ * responds within `waitMs`, uses the cache file, the fallback file or the defaults, in this order. Rejects with
+ * `no-values` if none is available.
  */
 export function connect<Configs extends object = AnyConfigs>(
   options: ConnectOptions<Configs> = {},
@@ -136,6 +132,7 @@ class Session implements ConfigSession {
   readonly #confirmations: Confirmations;
   readonly #applied: AppliedIndex;
   readonly #cache: CacheFile | undefined;
+  readonly #fallback: FallbackFile | undefined;
   readonly #shutdown = new AbortController();
   #closing: Promise<void> | undefined;
   #removeExitHandlers: () => void = () => undefined;
@@ -182,7 +179,18 @@ class Session implements ConfigSession {
     this.turns = new TurnRoutes(identity, requests, nodes, apiKey, sender);
     const takesTurns = runtime.service?.takesTurns ?? false;
     const healthFeed = settings.rollouts ? new HealthFeed(this.windows, reports, takesTurns) : undefined;
-    const stream = new ChangeStream(requests, apiKey, values, clock, keys, reports, this.#candidates, healthFeed);
+    this.#fallback = settings.fallback === null ? undefined : new FallbackFile(settings.fallback, settings.error);
+    const describeClient = () => ({ ...reports.headers, ...this.#fallback?.headers });
+    const stream = new ChangeStream(
+      requests,
+      apiKey,
+      values,
+      clock,
+      keys,
+      describeClient,
+      this.#candidates,
+      healthFeed,
+    );
     const onPoll = (): void => reports.scheduleReport();
     // The cache file records the API key that it was written with. Rewrite it now, in case the process is killed before
     // the next change.
@@ -227,13 +235,17 @@ class Session implements ConfigSession {
       this.values.loadCached(cached);
       this.runtime.service?.onCacheRead?.(cached.configs);
     }
+    const requiredKeys = this.runtime.service?.requiredKeys ?? this.#keysWithoutDefault;
+    const fallbackConfigs = await Promise.race([this.#fallback?.read(requiredKeys), timedOut]);
     const initialValues = await Promise.race([this.#initialRead.run(waitMs, waitController.signal), timedOut]);
     cancel();
     waitController.abort();
     let missedChanges: StoredChanges | undefined;
     if (initialValues && (initialValues.isConfirmed || initialValues.index >= this.values.index))
       missedChanges = this.values.initialize(initialValues);
-    else this.#fallBack();
+    else this.#startWithoutNode(fallbackConfigs);
+    if (fallbackConfigs && this.values.source === 'live')
+      this.#fallback?.checkAgainstNode(fallbackConfigs, [...this.values.configs.keys()]);
     this.settings.overrides?.check((key) => this.values.find(key)?.text);
     if (!initialValues?.isConfirmed) this.#saveMissedChanges();
     if (!this.runtime.service?.readsOnce) this.#startWatching();
@@ -369,9 +381,14 @@ class Session implements ConfigSession {
     return { read: () => ({ ...signals.read(), ...this.outcomes.read() }) };
   }
 
-  /** Falls back to the cached values or the defaults when no node has sent newer ones. */
-  #fallBack(): void {
-    const { keys, defaults, warn, waitMs } = this.settings;
+  get #keysWithoutDefault(): readonly string[] {
+    const { keys, defaults } = this.settings;
+    return keys?.filter((key) => !defaults.has(key)) ?? [];
+  }
+
+  /** Uses the cached values, the fallback or the defaults when no node has sent newer ones. */
+  #startWithoutNode(fallbackConfigs: readonly ReceivedConfig[] | undefined): void {
+    const { keys, defaults, fallback, warn, waitMs } = this.settings;
     const { source } = this.values;
     const reasons =
       [...this.#initialRead.errorsByNode.values()].join('; ').trim() || `no node responded within ${waitMs} ms`;
@@ -379,11 +396,16 @@ class Session implements ConfigSession {
     const { partial, isForbidden, isRejected } = this.#initialRead;
     // Unlike an outage, this never ends by itself, and a fallback would present the forbidden config as a missing one.
     if (isForbidden) throw new ConfigError('invalid-option', detail);
-    const { fallback, service } = this.runtime;
+    const { service } = this.runtime;
     if (isRejected && service?.readsOnce) throw new ConfigError('invalid-option', detail);
-    if (fallback && source !== 'cache') {
-      this.values.loadFallback(fallback.configs.filter(({ key }) => keys?.includes(key) ?? true));
-      return warn(`Started with the values in ${fallback.path}, which may be stale: ${detail}`);
+    if (fallbackConfigs && source !== 'cache') {
+      // A deployment with a wrong key must fail, or it would run unlisted and never get an update. The agent is exempt,
+      // because it cannot fail instead: it waits for a new key in its file.
+      if (!isRejected || service) {
+        this.values.loadFallback(fallbackConfigs.filter(({ key }) => keys?.includes(key) ?? true));
+        return warn(`Started with the values in ${fallback}, which may be stale: ${detail}`);
+      }
+      warn('Not using the fallback file, because the nodes reject the API key.');
     }
     // With a cache, start from the cached values instead of the partial read. The connection catches up right after
     // startup, when listeners can see the changes.
@@ -391,7 +413,7 @@ class Session implements ConfigSession {
       this.values.replacePartial(partial);
       return warn(describeUnavailable(partial.unavailable, detail));
     }
-    const withoutDefault = keys?.filter((key) => !defaults.has(key)) ?? [];
+    const withoutDefault = this.#keysWithoutDefault;
     if (source === 'cache') return warn(`Started with cached values, which may be stale: ${detail}`);
     if (defaults.size > 0 && withoutDefault.length === 0) return warn(`Started with the defaults: ${detail}`);
     const noDefaults =

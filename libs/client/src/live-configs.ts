@@ -16,11 +16,11 @@ export type Frozen<Value> = Value extends (...parameters: never[]) => unknown
     : Value;
 
 export interface Status {
-  /** `live`: from a node. `cache`: from the cache file. `defaults`: no node has been reached yet. */
+  /** `live`: from a node. `cache`: from the cache or fallback file. `defaults`: no node has been reached yet. */
   readonly source: Source;
-  /** The log index up to which the values are complete; 0 for defaults. */
+  /** The log index up to which the values are complete; 0 for defaults and a fallback. */
   readonly index: number;
-  /** The maximum age of the values, in milliseconds. Infinity for defaults. */
+  /** The maximum age of the values, in milliseconds. Infinity for defaults and a fallback. */
   readonly ageMs: number;
   /**
    * Present only while the nodes cannot decrypt these configs. They keep their last values, and all others stay up to

@@ -157,7 +157,10 @@ describe('polling fallback', () => {
     node.change({ a: 2 });
     await advance(15 * second);
     expect(config.get('a')).toBe(2);
-    expect(fixture.warnings).toEqual([expect.stringContaining('Watch streams are not getting through')]);
+    expect(fixture.warnings).toEqual([
+      expect.stringMatching(/^Cannot watch any node.* sends nothing on the stream$/),
+      expect.stringContaining('Watch streams are not getting through'),
+    ]);
     const [polls, streams] = [node.requestsTo('/v1/read').length, node.requestsTo('/v1/watch').length];
     await advance(600 * second);
     expect(node.requestsTo('/v1/watch').length - streams).toBe(2);
@@ -172,6 +175,7 @@ describe('polling fallback', () => {
     await advance(320 * second, () => node.sendHeartbeat());
     expect(node.streams.size).toBe(1);
     expect(fixture.sentRequests.maxOpen).toBe(1);
+    expect(fixture.warnings).toHaveLength(2);
   });
 
   it('does not mistake a long outage for blocked streams', async () => {
@@ -180,10 +184,13 @@ describe('polling fallback', () => {
     await waitForStream(node);
     node.mode = 'stopping';
     node.endStreams();
-    await advance(180 * second);
+    await advance(75 * second);
+    expect(fixture.warnings).toEqual([expect.stringMatching(/^Cannot watch any node.*HTTP 503/)]);
+    await advance(105 * second);
     node.mode = 'healthy';
     await advance(25 * second, () => node.sendHeartbeat());
     expect(node.streams.size).toBe(1);
+    expect(fixture.warnings).toHaveLength(1);
   });
 
   /** Advancing the clock during a request would make it time out. */

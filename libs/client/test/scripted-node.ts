@@ -20,7 +20,9 @@ export type NodeMode =
   /** Accepts requests but never responds. */
   | 'frozen'
   /** Serves reads, but streams are buffered as if by a proxy. */
-  | 'buffered';
+  | 'buffered'
+  /** Serves reads, but closes each stream before its first event. */
+  | 'closing';
 
 interface RecordedRequest {
   readonly method: string;
@@ -47,6 +49,8 @@ export class ScriptedNode {
   /** The index in ETags, if it differs from `index`. A real node uses the index of the project's last change. */
   etagIndex: number | undefined;
   ageMs = 0;
+  /** If true, every read gets 503, whatever the mode does with streams. */
+  failsReads = false;
   readonly configs = new Map<string, { version: number; content: string }>();
   /** The configs whose secrets this node cannot decrypt. */
   readonly undecryptable = new Set<string>();
@@ -182,6 +186,7 @@ export class ScriptedNode {
     const isStream = url.startsWith('/v1/watch');
     if (this.acceptedKey !== null && headers['x-api-key'] !== this.acceptedKey)
       return this.#sendProblem(response, 401, 'invalid-api-key');
+    if (this.failsReads && !isStream) return this.#sendProblem(response, 503, 'no-leader');
     if (this.undecryptable.size > 0) return this.#handleUndecryptable(request, response);
     switch (this.mode) {
       case 'frozen':
@@ -195,6 +200,8 @@ export class ScriptedNode {
         return this.#sendProblem(response, 503, 'no-leader');
       case 'buffered':
         return isStream ? response.flushHeaders() : this.#read(request, response);
+      case 'closing':
+        return isStream ? void response.end() : this.#read(request, response);
       case 'healthy':
         return isStream ? this.#watch(request, response) : this.#read(request, response);
     }

@@ -11,11 +11,15 @@ export interface AsyncConnectOptions extends Pick<ModuleMetadata, 'imports'> {
 }
 
 const logger = new Logger('ConfigGuardian');
+const nestLogging: Pick<ConnectOptions, 'warn' | 'error'> = {
+  warn: (message) => logger.warn(message),
+  error: (message) => logger.error(message),
+};
 
 /** Connects before the application starts, and disconnects after its last request. */
 @Module({})
 export class ConfigGuardianModule {
-  /** Provides `LiveConfigs` and `ConfigGuardianHealth` globally. Warnings go to Nest's logger. */
+  /** Provides `LiveConfigs` and `ConfigGuardianHealth` globally. Warnings and errors go to Nest's logger. */
   static forRoot(options: ConnectOptions = {}): DynamicModule {
     return ConfigGuardianModule.forRootAsync({ useFactory: () => options });
   }
@@ -28,7 +32,7 @@ export class ConfigGuardianModule {
       useFactory: async (...dependencies: unknown[]) => {
         // oxlint-disable-next-line react/rules-of-hooks -- `useFactory` is Nest's provider option, not a React hook.
         const options = await useFactory(...(dependencies as never[]));
-        return connect<AnyConfigs>({ warn: (message) => logger.warn(message), ...options });
+        return connect<AnyConfigs>({ ...(!options.warn && nestLogging), ...options });
       },
     };
     return {

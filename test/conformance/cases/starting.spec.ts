@@ -164,6 +164,13 @@ describe('options', () => {
     });
   });
 
+  it('accept several URLs in one string, separated by commas', async () => {
+    const [stopping, node] = [await startNode(), await startNode({ app: 1 })];
+    stopping.mode = 'stopping';
+    await sdk.connect({ urls: [`${stopping.url}, ${node.url},`] });
+    expect(await sdk.get('app')).toBe(1);
+  });
+
   it('take precedence over environment variables', async () => {
     const [unused, node] = [await startNode(), await startNode()];
     await sdk.connect({ urls: [node.url], group: 'us' }, { ...variables, CG_URL: unused.url });

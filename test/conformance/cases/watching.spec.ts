@@ -168,6 +168,46 @@ describe('failover', () => {
   });
 });
 
+describe('an outage', () => {
+  const warningCount = async (): Promise<number> => (await sdk.warnings()).length;
+  const attemptCount = (): number => node.requests.filter(({ method }) => method === 'GET').length;
+
+  /** Ends the stream, and resolves with the time from then until the next warning. */
+  async function measureTimeUntilWarning(): Promise<number> {
+    const [startedAt, earlierWarnings] = [now(), await warningCount()];
+    node.endStreams();
+    await advanceUntil(async () => (await warningCount()) > earlierWarnings, 2_000);
+    return now() - startedAt;
+  }
+
+  it.each(['partitioned', 'resetting', 'buffered', 'closing'] as const)(
+    'causes a warning after a minute while the node is %s',
+    async (mode) => {
+      await sdk.connect();
+      node.mode = mode;
+      // Without this, the client would poll a node whose streams fail, and so end the outage.
+      node.failsReads = true;
+      expect(await measureTimeUntilWarning()).toBeGreaterThanOrEqual(60_000);
+      expect(await sdk.get('a')).toBe(1);
+    },
+  );
+
+  it('causes one warning although a node without a quorum opens streams, and the next outage another', async () => {
+    await sdk.connect();
+    node.ageMs = 3_600_000;
+    await measureTimeUntilWarning();
+    const attempts = attemptCount();
+    await advanceUntil(() => attemptCount() > attempts + 3, 2_000);
+    expect(await warningCount()).toBe(1);
+    node.ageMs = 0;
+    await advanceUntil(async () => node.streams.size === 1 && (await sdk.status()).ageMs! < 10_000, 2_000);
+    await caughtUp(node);
+    node.mode = 'partitioned';
+    await measureTimeUntilWarning();
+    expect(await warningCount()).toBe(2);
+  });
+});
+
 describe('a revoked API key', () => {
   it('leaves the values, causes a warning and rare attempts, and is replaced from its file', async () => {
     await sdk.connect({}, { CG_API_KEY_FILE: writeFile('key', 'cfg_old') });
@@ -222,7 +262,7 @@ describe('behind a reverse proxy, the client', () => {
     },
   );
 
-  it('warns once its values have been stale for minutes', async () => {
+  it('warns once its values are stale', async () => {
     await sdk.connect();
     node.gatewayResponse = htmlPage(200);
     node.endStreams();

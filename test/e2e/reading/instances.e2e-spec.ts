@@ -77,6 +77,17 @@ describe('GET /v1/projects/{id}/instances', () => {
     expect(instance.handlesSigterm).toBe(handlesSigterm);
   });
 
+  it.each([
+    ['incomplete', 'incomplete'],
+    ['any other text', undefined],
+  ])('shows the fallback problem "%s" as %s', async (header, fallbackProblem) => {
+    const headers = { 'X-Config-App': 'shop', 'X-Config-Instance': 'one', 'X-Config-Fallback': header };
+    const stream = await EventStream.open(`${world.url}/v1/watch/${fixture.project.apiKey}`, { headers });
+    const instance = await eventually('it is listed', async () => (await listInstances()).items[0]);
+    stream.close();
+    expect(instance.fallbackProblem).toBe(fallbackProblem);
+  });
+
   it('shows only reported progress, and marks an instance that disconnects abruptly as lost', async () => {
     await fixture.create('app', 1);
     const headers = { 'X-Config-App': 'caf%C3%A9', 'X-Config-Instance': 'one', 'User-Agent': 'curl' };

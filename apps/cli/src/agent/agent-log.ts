@@ -5,6 +5,7 @@ export type LogFormat = 'text' | 'json';
 /** Writes one line per event to stderr. Callers may log keys and versions, but never values. */
 export class AgentLog {
   readonly #activeWarnings = new Map<string, readonly string[]>();
+  readonly #loggedErrors = new Set<string>();
 
   constructor(
     private readonly format: LogFormat,
@@ -27,7 +28,13 @@ export class AgentLog {
     this.#activeWarnings.set(topic, messages);
   }
 
-  #writeLine(level: 'info' | 'warning', message: string, fields: object): void {
+  /** Logs each message once, because the agent repeats the checks of its start until a node responds. */
+  errorOnce(message: string): void {
+    if (!this.#loggedErrors.has(message)) this.#writeLine('error', message, {});
+    this.#loggedErrors.add(message);
+  }
+
+  #writeLine(level: 'info' | 'warning' | 'error', message: string, fields: object): void {
     const time = new Date().toISOString();
     const text = escapeControls(message.trim());
     if (this.format === 'json') this.write(`${JSON.stringify({ time, level, message: text, ...fields })}\n`);

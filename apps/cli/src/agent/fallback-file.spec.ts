@@ -1,9 +1,10 @@
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ScriptedNode } from '../../../../libs/client/test/scripted-node';
+import { eventually } from '../../../../test/support/common/eventually';
 import { AgentLog } from './agent-log';
-import { readFallback } from './fallback-file';
+import type { AgentSettings } from './settings/agent-settings';
 import { WatchedProjects } from './watched-projects';
 
 const response =
@@ -14,10 +15,10 @@ let folder: string;
 let lines: string[];
 const log = (): AgentLog => new AgentLog('text', (line) => void lines.push(line.replace(/^\S+ /, '').trimEnd()));
 
-function projectWith(fallback: string | Buffer | undefined, url = 'http://127.0.0.1:1', keys = ['app']) {
+function projectAt(url: string, keys?: readonly string[]) {
   const [apiKeyFile, fallbackFile] = [join(folder, 'key'), join(folder, 'configs.json')];
   writeFileSync(apiKeyFile, 'cfg_any');
-  if (fallback !== undefined) writeFileSync(fallbackFile, fallback);
+  writeFileSync(fallbackFile, response);
   return { urls: [url], apiKeyFile, fallbackFile, keys };
 }
 
@@ -27,34 +28,15 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-it.each([
-  ['is missing', undefined, 'no such file or directory'],
-  ['is empty', '', 'it is not a complete response of GET /v1/read'],
-  ['is truncated', response.slice(0, -3), 'it is not a complete response of GET /v1/read'],
-  ['is an error response', '{"status":401,"detail":"hunter2"}', 'it is not a complete response of GET /v1/read'],
-  ['is binary', Buffer.from([0xff, 0xc0, 0x0a]), 'it is not a complete response of GET /v1/read'],
-  ['lacks a config of --keys', response.replace('"app"', '"other"'), 'it does not include app'],
-  ['is a partial response', response.replace('{', '{"unavailable":["db"],'), 'it does not include db'],
-])('ignores a fallback file that %s, and does not quote it', async (_, content, reason) => {
-  const project = projectWith(content);
-  expect(await readFallback(project, log())).toBeUndefined();
-  expect(lines).toEqual([`warning: Ignoring the fallback file ${project.fallbackFile}: ${reason}.`]);
-});
-
-it.each(['utf8', 'utf16le'] as const)('reads a fallback file in %s with a byte-order mark', async (encoding) => {
-  const fallback = await readFallback(projectWith(Buffer.from(`\ufeff${response}\r\n`, encoding)), log());
-  expect(fallback?.configs.map(({ key }) => key)).toEqual(['app', 'mail']);
-});
-
 describe('an agent with a fallback file', () => {
   let node: ScriptedNode;
   let projects: WatchedProjects;
   let onChange: () => void;
 
   /** `once` shortens the wait for a node to `waitMs`, but such an agent follows no changes. */
-  async function connect(waitMs: number, once = true): Promise<void> {
+  async function connect(waitMs: number, once = true, overrides: Partial<AgentSettings> = {}): Promise<void> {
     const settings = { app: 'shop', instance: undefined, cacheDir: join(folder, 'cache'), tls: {}, once, waitMs };
-    projects = new WatchedProjects({ ...settings, projects: [projectWith(response, node.url)] }, log(), () =>
+    projects = new WatchedProjects({ ...settings, projects: [projectAt(node.url, ['app'])], ...overrides }, log(), () =>
       onChange(),
     );
     await projects.connect(new AbortController().signal);
@@ -82,20 +64,32 @@ describe('an agent with a fallback file', () => {
     expect([projects.get('app')?.text, projects.status.source]).toEqual(['"served"', 'live']);
   });
 
-  it('never caches its values', async () => {
-    node.mode = 'stopping';
-    await connect(100);
-    await projects.close();
-    expect(existsSync(join(folder, 'cache'))).toBe(false);
+  it('starts from it while its API key is rejected', async () => {
+    node.acceptedKey = 'cfg_new';
+    await connect(60_000, false);
+    expect(projects.status.source).toBe('cache');
   });
 
-  it('prefers a node, and then the cache', async () => {
-    await connect(5_000);
+  const files = ['app', 'nginx'].map((key) => ({ key, path: `${key}.json`, format: 'json' as const }));
+
+  it('logs an error and tells the node if it lacks a config of --write, and still starts', async () => {
+    await connect(60_000, false, { files, projects: [projectAt(node.url)] });
     expect(projects.get('app')?.text).toBe('"served"');
-    await projects.close();
-    expect(readdirSync(join(folder, 'cache'))).toContainEqual(expect.stringMatching(/\.json$/));
-    node.mode = 'stopping';
-    await connect(1_000);
-    expect(projects.get('app')?.text).toBe('"served"');
+    expect(lines[0]).toMatch(/^error: The fallback file \S+ is not ready for an outage: it does not include nginx\./);
+    const watch = await eventually('it watches', () => node.requestsTo('/v1/watch')[0]);
+    expect(watch.headers['x-config-fallback']).toBe('incomplete');
+  });
+
+  it("does not expect an optional config or another project's in it", async () => {
+    const optional = { ...projectAt(node.url, ['app', 'nginx']), optionalKeys: ['nginx'] };
+    await connect(60_000, true, { files, projects: [projectAt(node.url), optional] });
+    expect(lines.filter((line) => line.startsWith('error'))).toEqual([]);
+  });
+
+  it("ignores CG_FALLBACK, which belongs to the service's own SDK", async () => {
+    const variables = jest.replaceProperty(process, 'env', { CG_FALLBACK: join(folder, 'missing.json') });
+    const project = { ...projectAt(node.url), fallbackFile: undefined };
+    await connect(60_000, true, { projects: [project] }).finally(() => variables.restore());
+    expect(lines).toEqual(['Watching 1 config.']);
   });
 });

@@ -10,6 +10,7 @@ import {
   connectWithRuntime,
   type ExternalService,
   ignoreInGit,
+  outageAfterMs,
   type ServiceClient,
   type ServiceReport,
   systemRuntime,
@@ -25,7 +26,6 @@ import { AcceptedConfigs, type Verdict } from './accepted-configs';
 import type { AgentLog } from './agent-log';
 import { type AgentConfig, type AgentValues, findFinishedAfter } from './agent-values';
 import { sleep, formatSeconds } from './delays';
-import { readFallback } from './fallback-file';
 import { ServiceFailures } from './service-failures';
 import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
 import { createSpringAccessCheck, type SpringAccessCheck } from './spring-access';
@@ -37,8 +37,6 @@ import type { TurnValues } from './turns/turn-messages';
 /** How long to wait for a node at startup before falling back to the cache. */
 const cacheFallbackMs = 5_000;
 const [minBackoffMs, maxBackoffMs] = [1_000, 30_000];
-/** The cluster counts as unreachable once the values are older than this. The SDK warns at the same threshold. */
-const staleAfterMs = 120_000;
 const apiKeyPollMs = 200;
 /** A watch takes at most 200 keys, and they must fit in a URL. */
 const [maxKeys, maxKeysLength] = [200, 4_000];
@@ -314,7 +312,7 @@ export class WatchedProjects implements AgentValues {
   /** Logs when the connection is restored after a start from the cache or a long outage. Call it periodically. */
   logReconnection(): void {
     const { source, ageMs, unavailable } = this.status;
-    const isDisconnected = source !== 'live' || unavailable !== undefined || ageMs > staleAfterMs;
+    const isDisconnected = source !== 'live' || unavailable !== undefined || ageMs > outageAfterMs;
     if (this.#wasDisconnected && !isDisconnected) this.log.info('Connection restored. Values are up to date.');
     this.#wasDisconnected = isDisconnected;
   }
@@ -362,8 +360,7 @@ export class WatchedProjects implements AgentValues {
     let apiKey = '';
     const loadKey = async (): Promise<string> => (apiKey = await readKeyFile(project.apiKeyFile));
     const check = createSpringAccessCheck(project.urls, () => apiKey, this.#readTls);
-    const fallback = await readFallback(project, this.log);
-    const runtime = { ...this.#runtime, fallback, service: this.#serviceFor(project) };
+    const runtime = { ...this.#runtime, service: this.#serviceFor(project) };
     const live = await connectWithRuntime({ ...options, apiKey: loadKey }, runtime);
     this.#springChecks.set(live, check);
     // With configs missing, a service would start without its variables, a directory would lose a file, and --once
@@ -385,6 +382,7 @@ export class WatchedProjects implements AgentValues {
       findUnreadKeys: takesTurns || reportsUnreadFiles(this.settings) ? this.findUnreadKeys : undefined,
       describe: () => this.#describeService?.(this.settings.projects.indexOf(project)),
       readsOnce: this.settings.once,
+      requiredKeys: findRequiredKeys(project, this.settings),
       mayCache: (configs) => this.#accepted.mayCache(project, configs),
       onCacheRead: (configs) => {
         for (const { key, text, version, hasSecrets } of configs)
@@ -397,7 +395,7 @@ export class WatchedProjects implements AgentValues {
     };
   }
 
-  #optionsFor({ urls, apiKeyFile, keys }: ProjectSettings): Omit<ConnectOptions, 'apiKey'> {
+  #optionsFor({ urls, apiKeyFile, keys, fallbackFile }: ProjectSettings): Omit<ConnectOptions, 'apiKey'> {
     const { app, instance, group, cacheDir, once, service, health, metrics, waitMs: timeoutMs } = this.settings;
     // Stay below a short --once timeout, to leave time to report why no node responded.
     const waitMs = once ? Math.min(cacheFallbackMs, Math.ceil(timeoutMs * 0.9) || 1) : cacheFallbackMs;
@@ -414,9 +412,11 @@ export class WatchedProjects implements AgentValues {
       // The agent applies the overrides itself, across all projects.
       overrides: null,
       warn: (message) => this.log.warn(message),
-      // CG_INSTANCE and CG_GROUP belong to the service's own SDK.
+      error: (message) => this.log.errorOnce(message),
+      // CG_INSTANCE, CG_GROUP and CG_FALLBACK belong to the service's own SDK.
       instance: instance ?? defaultInstanceName(hostname()),
       group: group ?? null,
+      fallback: fallbackFile ?? null,
       ...(keys !== undefined && { keys }),
       ...(cacheDir !== undefined && { cacheFile: join(cacheDir, cacheFileName(apiKeyFile, keys)) }),
     };
@@ -473,6 +473,19 @@ function findAwaitedKeys({
   const writtenKeys = restart ? [] : [...files, ...(folder?.files ?? [])].map(({ key }) => key);
   const keys = once ? [] : [...new Set(projects.flatMap((project) => project.keys ?? []))];
   return keys.filter((key) => !optionalKeys.includes(key) && !writtenKeys.includes(key));
+}
+
+/** Returns the configs that this project must supply. */
+function findRequiredKeys(
+  { keys, optionalKeys = [] }: ProjectSettings,
+  { projects = [], files = [], folder }: Partial<AgentSettings>,
+): readonly string[] {
+  if (keys) return keys.filter((key) => !optionalKeys.includes(key));
+  // If several projects have no keys, a file's config may be in any of them.
+  if (projects.filter((project) => !project.keys).length > 1) return [];
+  const namedKeys = projects.flatMap((project) => project.keys ?? []);
+  const writtenKeys = new Set([...files, ...(folder?.files ?? [])].map(({ key }) => key));
+  return [...writtenKeys].filter((key) => !namedKeys.includes(key));
 }
 
 /** Whether the config's published value or its candidate includes secrets. */

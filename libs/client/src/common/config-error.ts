@@ -1,6 +1,6 @@
 /**
  * - `invalid-option`: an option is unknown or has an invalid value, or the API key does not permit all `keys`.
- * - `no-values`: no node responded in time, and neither the cache file nor the defaults could be used.
+ * - `no-values`: no node responded in time, and no cache file, fallback or defaults could be used.
  * - `no-config`: the config does not exist or the API key does not permit it, and it has no default.
  * - `unavailable`: the config exists, but no node can decrypt its secrets, and there is no earlier value or default.
  * - `too-old`: the values are older than `maxAgeMs`.

@@ -29,8 +29,8 @@ export class ChangeStream {
     private readonly values: LiveValues,
     private readonly clock: Clock,
     keys: readonly string[] | null,
-    /** Provides the headers that identify this client. */
-    private readonly identity: { readonly headers: Readonly<Record<string, string>> },
+    /** Returns the headers that describe this client. */
+    private readonly describeClient: () => Readonly<Record<string, string>>,
     /** Both feeds are undefined if this client does not take part in rollouts. */
     private readonly candidates: CandidateFeed | undefined,
     private readonly health: HealthFeed | undefined,
@@ -59,7 +59,7 @@ export class ChangeStream {
       path: this.#path,
       headers: {
         'Last-Event-ID': canResume ? String(values.index) : '0',
-        ...this.identity.headers,
+        ...this.describeClient(),
         ...(this.candidates && { 'X-Config-Rollouts': '1' }),
         ...this.health?.headers,
       },

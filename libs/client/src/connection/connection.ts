@@ -1,7 +1,8 @@
 import type { ApiKey } from '../options/api-key';
 import type { Backoff } from '../common/backoff';
-import type { ChangeStream } from './change-stream';
+import type { ChangeStream, StreamEnd } from './change-stream';
 import type { Clock } from '../common/clock';
+import { listKeys } from '../common/list-keys';
 import type { LiveValues, ProjectValues } from '../values/live-values';
 import {
   hasNodeStatus,
@@ -17,6 +18,8 @@ import type { ProjectReads } from './project-reads';
 const second = 1_000;
 /** The client falls back to polling after this long without a stream. */
 const fallBackAfterMs = 120 * second;
+/** Values that no node has confirmed for this long mean an outage, and not just a failover or an election. */
+export const outageAfterMs: number = 60 * second;
 const pollIntervalMs = 10 * second;
 const streamRetryIntervalMs = 300 * second;
 /** The retry delay after the API key is rejected, which needs manual intervention. */
@@ -25,6 +28,13 @@ const rejectedKeyDelayMs = 30 * second;
 const partialPollIntervalMs = 5 * second;
 /** A stream that ends sooner than this counts as a failure of its node. */
 const minStableStreamMs = 10 * second;
+
+const streamEndReasons: Readonly<Record<StreamEnd, string>> = {
+  ended: 'closed the stream',
+  silent: 'sends nothing on the stream',
+  outdated: 'has lost contact with the cluster',
+  garbled: 'sent an invalid event',
+};
 
 export interface ConnectionDependencies {
   readonly stream: ChangeStream;
@@ -61,14 +71,17 @@ export class Connection {
   readonly #rejectingNodes = new Set<URL>();
   /** The last node that could not decrypt a secret in the current round of attempts (one attempt per node). */
   #decryptionFailure: { readonly node: URL; readonly reason: string } | undefined;
-  /** The last warning, cleared once the connection recovers. */
+  /** The last warning about the API key or a proxy, cleared once a stream works. */
   #lastWarning: string | undefined;
+  #outageLoggedAt = -Infinity;
 
   constructor(private readonly deps: ConnectionDependencies) {
     this.#lastStreamActivityAt = deps.clock.now();
   }
 
   async run(signal: AbortSignal): Promise<void> {
+    // A start without a node has logged the outage already.
+    if (this.deps.values.source !== 'live') this.#outageLoggedAt = this.deps.clock.now();
     while (!signal.aborted) {
       const delayMs = await this.#attempt(signal).catch((error: unknown) => this.#handleFailure(error, signal));
       if (delayMs > 0) await sleep(this.deps.clock, delayMs, signal);
@@ -85,9 +98,10 @@ export class Connection {
   }
 
   async #stream(signal: AbortSignal): Promise<number> {
-    const { stream, nodes, apiKey, backoff, clock, onNewKey } = this.deps;
+    const { stream, nodes, values, apiKey, backoff, clock, onNewKey } = this.deps;
     const startedAt = clock.now();
-    const end = await stream.watch(nodes.current, signal, () => {
+    const node = nodes.current;
+    const end = await stream.watch(node, signal, () => {
       this.#lastStreamActivityAt = clock.now();
       this.#wasDisconnected = true;
       this.#lastWarning = undefined;
@@ -95,6 +109,8 @@ export class Connection {
       this.#rejectingNodes.clear();
       if (apiKey.markAccepted()) onNewKey();
     });
+    const hasConfirmedValues = values.confirmedAt >= startedAt;
+    if (!hasConfirmedValues && !signal.aborted) this.#warnAboutOutage(`${node.origin} ${streamEndReasons[end]}`);
     const wasStable = clock.now() - startedAt >= minStableStreamMs;
     if (wasStable) {
       backoff.reset();
@@ -130,7 +146,7 @@ export class Connection {
 
   async #handleFailure(error: unknown, signal: AbortSignal): Promise<number> {
     if (signal.aborted) return 0;
-    const { nodes, apiKey, backoff, values } = this.deps;
+    const { nodes, apiKey, backoff } = this.deps;
     const message = error instanceof Error ? error.message : String(error);
     // A gateway may check API keys too, so any 401 is a reason to look for a new key.
     const isDenied = isNotPermitted(error) || (error instanceof NodeResponseError && error.status === 401);
@@ -145,8 +161,7 @@ export class Connection {
     if (isSecretsKeyMissing(error)) this.#decryptionFailure = { node: nodes.current, reason: message };
     this.#wasDisconnected ||= !(error instanceof NodeResponseError) || isSecretsKeyMissing(error);
     nodes.advance();
-    if (values.ageMs > fallBackAfterMs && !this.#decryptionFailure)
-      this.#warn(`Cannot watch any node, so the values are becoming stale: ${message}`);
+    if (!this.#decryptionFailure) this.#warnAboutOutage(message);
     if (error instanceof NodeResponseError && error.status === 429)
       return Math.max(error.retryAfterMs, backoff.nextDelayMs());
     if (!nodes.allTried) return 0;
@@ -179,7 +194,14 @@ export class Connection {
     return partialPollIntervalMs * (0.8 + 0.2 * random());
   }
 
-  /** Warns only once per outage. */
+  /** Warns once per outage. An outage ends when a node confirms the values, and not when it merely opens a stream. */
+  #warnAboutOutage(reason: string): void {
+    const { values, clock, warn } = this.deps;
+    if (values.ageMs <= outageAfterMs || values.confirmedAt < this.#outageLoggedAt) return;
+    this.#outageLoggedAt = clock.now();
+    warn(`Cannot watch any node, so the values are becoming stale: ${reason}`);
+  }
+
   #warn(message: string): void {
     if (this.#lastWarning !== undefined) return;
     this.#lastWarning = message;
@@ -188,8 +210,7 @@ export class Connection {
 }
 
 export function describeUnavailable(keys: readonly string[], reason: string): string {
-  const names = keys.slice(0, 10).join(', ') + (keys.length > 10 ? ` and ${keys.length - 10} more` : '');
-  return `The nodes cannot serve ${names}. These configs are not updated until SECRETS_KEYS is corrected: ${reason}`;
+  return `The nodes cannot serve ${listKeys(keys)}. These configs are not updated until SECRETS_KEYS is corrected: ${reason}`;
 }
 
 /**

@@ -6,11 +6,6 @@ import type { SecureContextOptions } from 'node:tls';
 /** An empty variable counts as unset. */
 export const readVariable = (name: string): string | undefined => process.env[name] || undefined;
 
-export function urlsFromEnvironment(): readonly string[] | undefined {
-  const urls = readVariable('CG_URL')?.split(',');
-  return urls?.map((url) => url.trim()).filter((url) => url !== '');
-}
-
 /** Returns a function for a key file, so that it is read again after a rotation. */
 export function apiKeyFromEnvironment(): string | (() => Promise<string>) | undefined {
   const apiKey = readVariable('CG_API_KEY');

@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import type { SecureContextOptions } from 'node:tls';
 import { ConfigError } from '../common/config-error';
 import { ConfigValue } from '../common/config-value';
-import { apiKeyFromEnvironment, readVariable, tlsFromEnvironment, urlsFromEnvironment } from './environment';
+import { apiKeyFromEnvironment, readVariable, tlsFromEnvironment } from './environment';
 import { defaultInstanceName, maxNameBytes } from './instance-name';
 import { Overrides } from './overrides';
 import { findProxy, parseProxy } from './proxies';
@@ -13,7 +13,10 @@ export type AnyConfigs = Record<string, unknown>;
 type TlsOptions = Pick<SecureContextOptions, 'ca' | 'cert' | 'key' | 'passphrase'>;
 
 export interface ConnectOptions<Configs extends object = AnyConfigs> {
-  /** Node URLs, such as `https://cg-1.example.com`. One node or a load balancer is enough. Defaults to `CG_URL`. */
+  /**
+   * Node URLs such as `https://cg-1.example.com`, as a list or separated by commas. One node or a load balancer is
+   * enough. Defaults to `CG_URL`.
+   */
   readonly urls?: string | readonly string[];
   /**
    * The project's API key, or a function that returns it. The function is called again when the key is rejected.
@@ -36,9 +39,14 @@ export interface ConnectOptions<Configs extends object = AnyConfigs> {
   readonly keys?: readonly (keyof Configs & string)[];
   /** A file in which to cache the values, so that the service can start while no node is reachable. */
   readonly cacheFile?: string;
+  /**
+   * A file with a saved response of `GET /v1/read`, or null for none. The service starts from it if no node responds and
+   * there are no cached values. Defaults to `CG_FALLBACK`.
+   */
+  readonly fallback?: string | null;
   /** How long `connect` waits for a node, in milliseconds. Defaults to 5,000. */
   readonly waitMs?: number;
-  /** Values for configs that do not exist, and for starting without a node or cache file. */
+  /** Values for configs that do not exist, and for starting without a node, a cache file or a fallback. */
   readonly defaults?: Partial<Configs>;
   /** A JSON file of merge patches by config key, or null for none. Defaults to `CG_OVERRIDES`. Turns off `rollouts`. */
   readonly overrides?: string | null;
@@ -63,6 +71,8 @@ export interface ConnectOptions<Configs extends object = AnyConfigs> {
   readonly signals?: boolean;
   /** Receives warnings that need attention. Defaults to `process.emitWarning`. */
   readonly warn?: (message: string) => void;
+  /** Receives errors that do not stop the client, such as an unusable fallback file. Defaults to `warn`. */
+  readonly error?: (message: string) => void;
 }
 
 /** The validated options. */
@@ -74,6 +84,7 @@ export interface Settings {
   readonly group: string | null;
   readonly keys: readonly string[] | null;
   readonly cacheFile: string | null;
+  readonly fallback: string | null;
   readonly waitMs: number;
   readonly defaults: ReadonlyMap<string, ConfigValue>;
   readonly overrides: Overrides | undefined;
@@ -84,6 +95,7 @@ export interface Settings {
   readonly rollouts: boolean;
   readonly signals: boolean;
   readonly warn: (message: string) => void;
+  readonly error: (message: string) => void;
 }
 
 const knownOptions: Readonly<Record<keyof ConnectOptions, true>> = {
@@ -94,6 +106,7 @@ const knownOptions: Readonly<Record<keyof ConnectOptions, true>> = {
   group: true,
   keys: true,
   cacheFile: true,
+  fallback: true,
   waitMs: true,
   defaults: true,
   overrides: true,
@@ -103,6 +116,7 @@ const knownOptions: Readonly<Record<keyof ConnectOptions, true>> = {
   rollouts: true,
   signals: true,
   warn: true,
+  error: true,
 };
 const keyPattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
 const maxKeys = 200;
@@ -119,12 +133,13 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
       `Unknown option ${unknownOption}. Valid options: ${Object.keys(knownOptions).join(', ')}.`,
     );
   const {
-    urls: urlTexts = urlsFromEnvironment() ?? rejectMissing('urls', 'CG_URL'),
+    urls: urlTexts = readVariable('CG_URL') ?? rejectMissing('urls', 'CG_URL'),
     apiKey = apiKeyFromEnvironment() ?? rejectMissing('apiKey', 'CG_API_KEY or CG_API_KEY_FILE'),
     app = readVariable('CG_APP') ?? rejectMissing('app', 'CG_APP'),
     instance = readVariable('CG_INSTANCE') ?? defaultInstanceName(hostname()),
     group = readVariable('CG_GROUP') ?? null,
     cacheFile = null,
+    fallback = readVariable('CG_FALLBACK') ?? null,
     waitMs = 5_000,
     defaults,
     overrides = readVariable('CG_OVERRIDES') ?? null,
@@ -134,9 +149,13 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     rollouts = true,
     signals = true,
     warn = emitWarning,
+    error = options.warn ?? emitError,
   } = options;
   if (typeof apiKey !== 'function') parseApiKey(apiKey);
   if (cacheFile !== null && !isNonEmptyString(cacheFile)) rejectOption('cacheFile', cacheFile, 'a file path');
+  // The value is not printed, because it may be the parsed file, with its secrets.
+  if (fallback !== null && typeof fallback !== 'string')
+    throw new ConfigError('invalid-option', 'fallback: expected the path of a file, or null');
   if (overrides !== null && !isNonEmptyString(overrides))
     throw new ConfigError('invalid-option', 'overrides: expected the path of a JSON file, or null');
   if (typeof waitMs !== 'number' || !(waitMs >= 1 && waitMs <= maxWaitMs))
@@ -145,6 +164,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
   if (typeof rollouts !== 'boolean') rejectOption('rollouts', rollouts, 'true or false');
   if (typeof signals !== 'boolean') rejectOption('signals', signals, 'true or false');
   if (typeof warn !== 'function') rejectOption('warn', warn, 'a function that takes a string');
+  if (typeof error !== 'function') rejectOption('error', error, 'a function that takes a string');
   const urls = parseUrls(urlTexts);
   const keys = options.keys === undefined ? null : parseKeys(options.keys);
   const defaultValues = parseDefaults(defaults ?? {});
@@ -160,6 +180,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     group: group === null ? null : parseName('group', group),
     keys,
     cacheFile,
+    fallback: fallback || null,
     waitMs,
     tls: resolveTls(tls, urls),
     defaults: defaultValues,
@@ -168,6 +189,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     rollouts: rollouts && overrides === null,
     signals,
     warn,
+    error,
   };
 }
 
@@ -185,9 +207,8 @@ export function toJsonText(key: string, value: unknown): string {
 }
 
 function parseUrls(urls: unknown): readonly URL[] {
-  const list: unknown = typeof urls === 'string' ? [urls] : urls;
-  if (!Array.isArray(list) || list.length === 0)
-    rejectOption('urls', urls, 'at least one URL, such as http://127.0.0.1:8080');
+  const list = [urls].flat().flatMap<unknown>((entry) => (typeof entry === 'string' ? splitAtCommas(entry) : [entry]));
+  if (list.length === 0) rejectOption('urls', urls, 'at least one URL, such as http://127.0.0.1:8080');
   return list.map((text: unknown) => {
     const url = typeof text === 'string' && URL.canParse(text) ? new URL(text) : undefined;
     if (!url || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '' || url.username !== '')
@@ -195,6 +216,12 @@ function parseUrls(urls: unknown): readonly URL[] {
     return url;
   });
 }
+
+const splitAtCommas = (text: string): readonly string[] =>
+  text
+    .split(',')
+    .map((part) => part.trim())
+    .filter((part) => part !== '');
 
 function resolveTls(tls: ConnectOptions['tls'], urls: readonly URL[]): () => TlsOptions {
   if (tls !== undefined) return typeof tls === 'function' ? tls : () => tls;
@@ -278,6 +305,7 @@ function requireKey(option: string, key: unknown): string {
 const isNonEmptyString = (value: unknown): value is string => typeof value === 'string' && value !== '';
 
 const emitWarning = (message: string): void => process.emitWarning(message, 'ConfigGuardianWarning');
+const emitError = (message: string): void => process.emitWarning(message, 'ConfigGuardianError');
 
 function rejectMissing(option: string, variables: string): never {
   throw new ConfigError('invalid-option', `${option}: not set. Pass this option, or set ${variables}.`);

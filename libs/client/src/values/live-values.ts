@@ -15,7 +15,7 @@ import { ReadKeys } from './read-keys';
 import type { ReceivedConfig } from './received-config';
 import { StartupReads } from './startup-reads';
 
-/** Where the values come from: a node, the cache file, or the defaults. */
+/** Where the values come from: a node, the cache or fallback file, or the defaults. */
 export type Source = 'live' | 'cache' | 'defaults';
 
 /** A snapshot of all values. */
@@ -64,7 +64,7 @@ export class LiveValues {
   lastChangeIndex = 0;
   /** Incremented whenever the values are replaced by those of a different history, such as a restored backup. */
   generation = 0;
-  /** The project that the values belong to; undefined for defaults. */
+  /** The project that the values belong to; undefined for defaults and a fallback. */
   project: string | undefined;
   /** The keys of configs that exist but that no node can serve. They keep their last values. */
   unavailable: readonly string[] = [];
@@ -101,6 +101,10 @@ export class LiveValues {
 
   get index(): number {
     return this.#store.index;
+  }
+
+  get confirmedAt(): number {
+    return this.#currentAt;
   }
 
   get ageMs(): number {
@@ -240,7 +244,8 @@ export class LiveValues {
    */
   replacePartial({ configs, unavailable, ageMs, project }: PartialValues): void {
     const isSameProject = this.project === project;
-    const retainedConfigs = (isSameProject ? unavailable : []).flatMap((key) => {
+    const isFallback = this.project === undefined;
+    const retainedConfigs = (isSameProject || isFallback ? unavailable : []).flatMap((key) => {
       const existing = this.configs.get(key);
       return existing
         ? [{ key, version: existing.version ?? 0, text: existing.text, hasSecrets: existing.hasSecrets }]

@@ -111,6 +111,15 @@ describe('describeArrival', () => {
     expect(describeArrival('it', [createInstance('a')], [haltOf('a', ['shop/a'], true)])).toHaveLength(1);
   });
 
+  it('names the instances whose fallback file has a problem, once for each kind', () => {
+    const missing = ['a', 'a', 'b'].map((name) => createInstance(name, { fallbackProblem: 'missing' }));
+    const items = [...missing, createInstance('c'), createInstance('d', { fallbackProblem: 'invalid' })];
+    expect(describeArrival('version 2 of app', items, []).slice(1)).toEqual([
+      expect.stringMatching(/^Warning: The fallback file of shop a(,| and) shop b is missing, /),
+      expect.stringMatching(/^Warning: The fallback file of shop d is invalid, /),
+    ]);
+  });
+
   it('names connected instances that have not recovered, or report a problem', () => {
     const items = [createInstance('a'), createInstance('b', { problem: '--health fails' })];
     expect(describeArrival('it', items, [haltOf('a', ['shop/a'])])).toEqual([

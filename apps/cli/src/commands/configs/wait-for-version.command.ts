@@ -273,6 +273,18 @@ function describeUnready({ items }: Instances): readonly string[] {
   return names.length === 0 ? [] : [`Warning: Not ready: ${escapeControls(listNames([...new Set(names)]))}.`];
 }
 
+function describeFallbackProblems(items: Instances['items']): readonly string[] {
+  const byProblem = Map.groupBy(items, ({ fallbackProblem }) => fallbackProblem);
+  byProblem.delete(undefined);
+  return [...byProblem].map(([problem, affected]) => {
+    const names = [...new Set(affected.map((item) => `${formatApp(item)} ${item.instance}`))];
+    return (
+      `Warning: The fallback file of ${escapeControls(listNames(names))} is ${problem}, ` +
+      "so a start during an outage may fail. See the instance's log."
+    );
+  });
+}
+
 function describeUncounted({ items, uncountedApps = [] }: Instances): readonly string[] {
   const apps = uncountedApps.filter((app) => items.some((item) => item.app === app));
   if (apps.length === 0) return [];
@@ -304,6 +316,7 @@ export function describeArrival(
       : []),
     ...formerHolders.map(escapeControls),
     ...new Set(problems),
+    ...describeFallbackProblems(items),
   ];
 }
 

@@ -27,6 +27,12 @@ describe('the readers of a config in a base project', () => {
     expect((await screen.findByText('up to date')).closest('tr')?.textContent).toMatch(/^productionweb/);
   });
 
+  it('show an unusable fallback file in the row of its instance', async () => {
+    const common = { app: 'web', appliedIndex: 20, connectedSince: new Date().toISOString() };
+    show(pageOf({ ...common, instance: 'web-1' }, { ...common, instance: 'web-2', fallbackProblem: 'incomplete' }));
+    expect((await screen.findByText(/fallback file is incomplete/)).closest('tr')?.textContent).toContain('web-2');
+  });
+
   it('are not reported as none if an environment fails to load', async () => {
     show(problem(500, 'internal-error'));
     await screen.findByRole('button', { name: 'Try again' });

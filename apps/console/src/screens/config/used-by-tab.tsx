@@ -155,6 +155,7 @@ function InstanceRow({ processes, environment, status, isFailing }: InstanceRowP
   );
   const failures = processes.flatMap((process) => process.failures ?? []);
   const distinctFailures = new Map(failures.map((failure) => [`${failure.key} ${failure.kind}`, failure]));
+  const fallbackProblems = new Set(processes.flatMap(({ fallbackProblem }) => fallbackProblem ?? []));
   const lostCount = processes.filter(({ lost }) => lost).length;
   const needsRestart = processes.some(({ lost, unreadKeys = [] }) => !lost && unreadKeys.length > 0);
   const isUnready = processes.some(({ lost, unready }) => !lost && unready);
@@ -176,6 +177,11 @@ function InstanceRow({ processes, environment, status, isFailing }: InstanceRowP
             {processes.length} processes{lostCount > 0 && `, ${lostCount} disconnected`}
           </span>
         )}
+        {Array.from(fallbackProblems, (problem) => (
+          <div key={problem} className="error">
+            Its fallback file is {problem}, so a start during an outage may fail. See its log.
+          </div>
+        ))}
       </td>
       <td data-label="API key">{[...apiKeyNames].join(', ')}</td>
       <td className="col-narrow">

@@ -4,7 +4,7 @@ import { groupBy } from '../../common/group-by';
 import type { WatchedKeys } from '../read/watch/event-frames';
 import type { Counters } from './counters.rules';
 import { identityKeyOf } from './instance';
-import type { InstanceIdentity, SeenInstance } from './instance';
+import type { FallbackProblem, InstanceIdentity, SeenInstance } from './instance';
 import { doesWork, isLongRunning } from './process-kinds.rules';
 
 /** An instance's watch stream. */
@@ -30,6 +30,7 @@ interface ProcessTraits {
   readonly pool?: string | undefined;
   readonly takesTurns?: boolean;
   readonly handlesSigterm?: boolean;
+  readonly fallbackProblem?: FallbackProblem | undefined;
 }
 
 interface InstanceEntry extends InstanceIdentity {
@@ -193,6 +194,7 @@ export class InstanceRegistry {
         silentMs,
         ...(problem !== undefined && { problem }),
         ...(failures && { failures }),
+        ...(entry.traits?.fallbackProblem && { fallbackProblem: entry.traits.fallbackProblem }),
         ...(unreadKeys.length > 0 && { unreadKeys }),
         ...(doesWork([baseline]) && { hasWork: true as const }),
         ...(isShortLived && { isShortLived }),

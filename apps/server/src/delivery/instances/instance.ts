@@ -24,6 +24,11 @@ export interface ValueFailure {
   readonly kind: (typeof failureKinds)[number];
 }
 
+export const fallbackProblems = ['missing', 'unreadable', 'invalid', 'incomplete'] as const;
+
+/** Why an instance's fallback file is not ready for an outage. It is a code, because the file holds secrets. */
+export type FallbackProblem = (typeof fallbackProblems)[number];
+
 /** An instance as seen by one node. Sent between nodes. */
 export interface SeenInstance extends InstanceIdentity {
   /** The SDK's User-Agent. */
@@ -45,6 +50,7 @@ export interface SeenInstance extends InstanceIdentity {
   /** Why the instance has not applied later changes. */
   readonly problem?: string;
   readonly failures?: readonly ValueFailure[];
+  readonly fallbackProblem?: FallbackProblem;
   /** The configs that the process read only at startup, and whose value has changed since. */
   readonly unreadKeys?: readonly string[];
   /** Set if it has served requests or run jobs. Known only for a process with `unreadKeys`. */
@@ -67,6 +73,9 @@ const maxSdkLength = 100;
 export const sdkOf = ({ 'user-agent': sdk = '' }: IncomingHttpHeaders): string => sdk.slice(0, maxSdkLength);
 
 export const takesTurnsOf = (headers: IncomingHttpHeaders): boolean => headers['x-config-turns'] === '1';
+
+export const fallbackProblemOf = (headers: IncomingHttpHeaders): FallbackProblem | undefined =>
+  fallbackProblems.find((problem) => problem === headers['x-config-fallback']);
 
 /**
  * The agent uses the Node client, and every release sends its applied index with the stream. A Node service that

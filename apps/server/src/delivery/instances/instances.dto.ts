@@ -18,8 +18,8 @@ import type { BooleanString } from '../../common/http/validation/boolean-string'
 import { AppRestartsDto, ExpectedRestartDto } from './app-restarts.dto';
 import { AppLocationDto } from './consumer.dto';
 import { CountersDto, findPeriodProblem } from './counters.dto';
-import { failureKinds, maxNameLength } from './instance';
-import type { ValueFailure } from './instance';
+import { failureKinds, fallbackProblems, maxNameLength } from './instance';
+import type { FallbackProblem, ValueFailure } from './instance';
 import { ServiceProperty, ServiceReportDto } from './service-report.dto';
 
 const maxProblemLength = 200;
@@ -246,6 +246,14 @@ export class InstanceDto extends AppLocationDto {
 
   @ApiPropertyOptional({ type: [ValueFailureDto], description: 'The published values that it failed to apply.' })
   readonly failures?: readonly ValueFailureDto[];
+
+  @ApiPropertyOptional({
+    enum: fallbackProblems,
+    description:
+      'What was wrong with its fallback file when it started. A new instance with this file cannot be relied on to ' +
+      "start during an outage. The instance's log has the details.",
+  })
+  readonly fallbackProblem?: FallbackProblem;
 
   @ApiPropertyOptional({
     type: [String],

@@ -21,7 +21,15 @@ import { findConsumers } from './consumers.rules';
 import type { Consumer } from './consumers.rules';
 import type { Counters } from './counters.rules';
 import { DepartedReplicas } from './departed-replicas';
-import { handlesSigtermOf, identityKeyOf, identityOf, parseName, sdkOf, takesTurnsOf } from './instance';
+import {
+  fallbackProblemOf,
+  handlesSigtermOf,
+  identityKeyOf,
+  identityOf,
+  parseName,
+  sdkOf,
+  takesTurnsOf,
+} from './instance';
 import type { InstanceIdentity, SeenInstance, ValueFailure } from './instance';
 import { InstanceRegistry } from './instance-registry';
 import type { InstanceStream, LimitedWatchers } from './instance-registry';
@@ -141,6 +149,7 @@ export class InstancesService implements OnModuleInit {
         pool: parseName(headers['x-config-pool']),
         takesTurns: takesTurnsOf(headers),
         handlesSigterm: handlesSigtermOf(headers),
+        fallbackProblem: fallbackProblemOf(headers),
       };
       return this.#registry.registerStream(credential.projectId, identity, sdkOf(headers), stream, grant, traits);
     });
@@ -415,6 +424,7 @@ function mergeViews(
       presence,
       problem,
       failures,
+      fallbackProblem,
       takesTurns,
       unready,
       handlesSigterm,
@@ -431,6 +441,7 @@ function mergeViews(
       ...(presence === 'refused' && { refused: true }),
       ...(problem !== undefined && { problem }),
       ...(failures && { failures }),
+      ...(fallbackProblem && { fallbackProblem }),
       ...(takesTurns && { takesTurns }),
       ...(unready && { unready }),
       ...(handlesSigterm && { handlesSigterm }),

@@ -26,7 +26,8 @@ const description = [
 const candidatesDescription =
   'A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, ' +
   'with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask ' +
-  'for counts after a published change. An instance that restarts in turns sends `X-Config-Turns: 1`.';
+  'for counts after a published change. An instance that restarts in turns sends `X-Config-Turns: 1`, and one whose ' +
+  'fallback file has a problem sends its code in `X-Config-Fallback`.';
 
 /** The schema of each event's data. OpenAPI 3.0 has no keyword for this, so it is published as `x-events`. */
 const memberEvents = {
