@@ -48,6 +48,7 @@ type Client struct {
 	identity      identity
 	meter         *signals.Meter
 	nodes         *nodes // Nil for FromValues.
+	fallbackCode  string // Set during Connect if the fallback file has a problem.
 
 	// ctx bounds all background work.
 	ctx       context.Context
@@ -84,7 +85,7 @@ func newClient(s settings, clk clock.Clock) *Client {
 		identity:  identity{App: s.options.App, Instance: s.options.Instance, Client: randomHex(8)},
 		meter:     signals.NewMeter(clk),
 	}
-	c.state.Store(&state{source: SourceDefaults, defaults: s.defaults})
+	c.state.Store(&state{source: SourceDefaults, currentAt: neverConfirmed, defaults: s.defaults})
 	return c
 }
 
@@ -106,7 +107,7 @@ func (c *Client) Get(key string, target any) error {
 // Source is the origin of a client's values.
 type Source string
 
-// Values come from a node, from the cache file, or from the defaults.
+// Values come from a node, from the cache or fallback file, or from the defaults.
 const (
 	SourceLive     Source = "live"
 	SourceCache    Source = "cache"
@@ -118,7 +119,7 @@ type Status struct {
 	Source Source
 	// Index is the log index up to which the values are complete.
 	Index int64
-	// Age is an upper bound. Nodes confirm the values every ten seconds. Defaults have the largest duration.
+	// Age is an upper bound. Nodes confirm the values every ten seconds. An unknown age is the largest duration.
 	Age time.Duration
 	// Unavailable lists the configs that no node can decrypt. They keep their last values.
 	Unavailable []string
@@ -128,9 +129,13 @@ type Status struct {
 func (c *Client) Status() Status {
 	s := c.state.Load()
 	status := Status{Source: s.source, Index: s.index, Unavailable: slices.Clone(s.unavailable)}
-	if s.source == SourceDefaults {
+	if c.nodes == nil && s.source == SourceLive {
+		// Values that a test has set never become stale.
+		return status
+	}
+	if s.currentAt == neverConfirmed {
 		status.Age = math.MaxInt64
-	} else if c.nodes != nil {
+	} else {
 		status.Age = c.clock.Now() - s.currentAt
 	}
 	return status
@@ -171,12 +176,13 @@ func (c *Client) warnOnce(subject, message string, attributes ...any) {
 	}
 }
 
-func (c *Client) warn(message string, attributes ...any) {
-	logger := c.options.Logger
-	if logger == nil {
-		logger = slog.Default().With("component", "config-guardian")
+func (c *Client) warn(message string, attributes ...any) { c.logger().Warn(message, attributes...) }
+
+func (c *Client) logger() *slog.Logger {
+	if c.options.Logger != nil {
+		return c.options.Logger
 	}
-	logger.Warn(message, attributes...)
+	return slog.Default().With("component", "config-guardian")
 }
 
 func (c *Client) uptimeMs() int64 { return (c.clock.Now() - c.startedAt).Milliseconds() }

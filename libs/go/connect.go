@@ -18,8 +18,8 @@ import (
 const maxExtraWait = 2 * time.Second
 
 // Connect loads a project's configs, and keeps them up to date until [Client.Close]. If no node responds within
-// Options.Wait or the deadline of ctx, it starts from the cache file or the defaults, and connects in the background.
-// The context bounds only this call.
+// Options.Wait or the deadline of ctx, it starts from the cache file, the fallback file or the defaults, and connects
+// in the background. The context bounds only this call.
 func Connect(ctx context.Context, options Options) (*Client, error) {
 	s, err := parseOptions(options)
 	if err != nil {
@@ -36,7 +36,7 @@ func Connect(ctx context.Context, options Options) (*Client, error) {
 
 	c.checkDefaultsAreListed()
 	c.loadCache()
-	first := firstRead{Client: c, deadline: c.startedAt + wait, errors: map[string]error{}}
+	first := firstRead{Client: c, deadline: c.startedAt + wait, errors: map[string]error{}, fallback: c.readFallback()}
 	first.run(waitCtx)
 	if ctx.Err() == context.Canceled {
 		return nil, ctx.Err()
@@ -44,6 +44,7 @@ func Connect(ctx context.Context, options Options) (*Client, error) {
 	if err := first.apply(); err != nil {
 		return nil, err
 	}
+	c.checkFallbackAgainstNode(first.fallback)
 	if err := c.checkOverrides(); err != nil {
 		return nil, err
 	}
@@ -87,11 +88,13 @@ type firstRead struct {
 	*Client
 	deadline time.Duration
 
-	confirmed *snapshot // From a quorum.
-	local     *snapshot // The newest state of any single node.
-	partial   *snapshot // Without the configs that the node cannot decrypt.
-	forbidden error
-	errors    map[string]error // By node.
+	confirmed  *snapshot // From a quorum.
+	local      *snapshot // The newest state of any single node.
+	partial    *snapshot // Without the configs that the node cannot decrypt.
+	fallback   *snapshot // From the fallback file.
+	isRejected bool      // Whether every node rejects the API key.
+	forbidden  error
+	errors     map[string]error // By node.
 }
 
 func (r *firstRead) run(ctx context.Context) {
@@ -105,6 +108,7 @@ func (r *firstRead) run(ctx context.Context) {
 			continue
 		}
 		if rejections == len(r.nodes.urls) {
+			r.isRejected = true
 			return
 		}
 		clock.Sleep(ctx, r.clock, backoff.next())
@@ -151,7 +155,11 @@ func (r *firstRead) apply() error {
 	if reason == nil {
 		reason = fmt.Errorf("no node responded within %v", (r.deadline - r.startedAt).Round(time.Millisecond))
 	}
-	withoutDefault := slices.DeleteFunc(slices.Clone(r.options.Keys), func(key string) bool { return r.defaults[key].text != "" })
+	withoutDefault := r.keysWithoutDefault()
+	// A deployment with a wrong key must fail, or it would run unlisted and never get an update.
+	if r.fallback != nil && r.isRejected && cached.source != SourceCache {
+		r.warn("Not using the fallback file, because the nodes reject the API key")
+	}
 	switch {
 	case r.confirmed != nil:
 		r.replace(r.confirmed, SourceLive)
@@ -162,6 +170,9 @@ func (r *firstRead) apply() error {
 		r.replace(r.local, SourceLive)
 	case cached.source == SourceCache:
 		r.warn("Started with cached values, which may be stale", "error", reason)
+	case r.fallback != nil && !r.isRejected:
+		r.replace(r.fallback, SourceCache)
+		r.warn("Started with the values in the fallback file, which may be stale", "file", r.options.FallbackFile, "error", reason)
 	case r.partial != nil:
 		r.replacePartially(r.partial, reason)
 	case len(r.defaults) == 0:
@@ -195,8 +206,7 @@ func (c *Client) checkOverrides() error {
 
 // checkDefaultsAreListed warns about defaults for configs that Options.Keys excludes.
 func (c *Client) checkDefaultsAreListed() {
-	isListed := func(key string) bool { return c.options.Keys == nil || slices.Contains(c.options.Keys, key) }
-	if unlisted := slices.DeleteFunc(slices.Sorted(maps.Keys(c.defaults)), isListed); len(unlisted) > 0 {
+	if unlisted := slices.DeleteFunc(slices.Sorted(maps.Keys(c.defaults)), c.includes); len(unlisted) > 0 {
 		c.warn("These configs will keep their defaults, because they are not in Keys", "configs", unlisted)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math"
 	"net/http"
 	"net/url"
 	"os"
@@ -36,9 +37,9 @@ type command struct {
 	Env                          map[string]string
 	Options                      struct {
 		Options
-		Overrides, Proxy string
-		WaitMs           millis
-		Rollouts         *bool
+		Fallback, Overrides, Proxy string
+		WaitMs                     millis
+		Rollouts                   *bool
 	}
 }
 
@@ -150,6 +151,7 @@ func (d *driver) prepare(cmd command) Options {
 	d.env, d.warnings, d.calls = cmd.Env, &journal{}, &journal{}
 	d.values = map[string]*Value[anyJSON]{}
 	o := cmd.Options.Options
+	o.FallbackFile = cmd.Options.Fallback
 	o.OverridesFile = cmd.Options.Overrides
 	o.Wait = cmd.Options.WaitMs.duration()
 	o.DisableRollouts = cmd.Options.Rollouts != nil && !*cmd.Options.Rollouts
@@ -220,7 +222,7 @@ func readText(c *Client, key string) (string, error) {
 
 func describeStatus(s Status) map[string]any {
 	status := map[string]any{"source": s.Source, "index": s.Index, "ageMs": nil, "unavailable": append([]string{}, s.Unavailable...)}
-	if s.Source != SourceDefaults {
+	if s.Age != math.MaxInt64 {
 		status["ageMs"] = s.Age / time.Millisecond
 	}
 	return status

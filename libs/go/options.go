@@ -37,6 +37,9 @@ type Options struct {
 	Keys []string
 	// CacheFile stores the values, so that the service can start while no node is reachable.
 	CacheFile string
+	// FallbackFile holds a saved response of GET /v1/read (CG_FALLBACK). The service starts from it if no node
+	// responds and there are no cached values.
+	FallbackFile string
 	// Defaults are encoded as JSON, and stand in for missing configs. Starting from them needs one for each of Keys.
 	Defaults map[string]any
 	// Wait is how long Connect waits for a node. The default is five seconds.
@@ -78,7 +81,7 @@ func parseOptions(input Options) (s settings, err error) {
 	if input.Transport != nil && (input.Proxy != nil || cmp.Or(input.CAFile, input.CertFile, input.CertKeyFile) != "") {
 		return s, errors.New("Transport replaces Proxy, CAFile, CertFile and CertKeyFile. Configure these in the transport")
 	}
-	o := input.withFallbacks()
+	o := input.withDefaults()
 	if err := o.validate(); err != nil {
 		return s, err
 	}
@@ -98,16 +101,16 @@ func parseOptions(input Options) (s settings, err error) {
 	return s, nil
 }
 
-func (o Options) withFallbacks() Options {
-	if len(o.URLs) == 0 {
-		o.URLs = strings.Fields(strings.ReplaceAll(os.Getenv("CG_URL"), ",", " "))
-	}
+func (o Options) withDefaults() Options {
+	urls := cmp.Or(strings.Join(o.URLs, ","), os.Getenv("CG_URL"))
+	o.URLs = strings.Fields(strings.ReplaceAll(urls, ",", " "))
 	if o.APIKey == "" && o.APIKeyFile == "" {
 		o.APIKey, o.APIKeyFile = os.Getenv("CG_API_KEY"), os.Getenv("CG_API_KEY_FILE")
 	}
 	o.App = cmp.Or(o.App, os.Getenv("CG_APP"))
 	o.Instance = cmp.Or(o.Instance, os.Getenv("CG_INSTANCE"), defaultInstance())
 	o.Group = cmp.Or(o.Group, os.Getenv("CG_GROUP"))
+	o.FallbackFile = cmp.Or(o.FallbackFile, os.Getenv("CG_FALLBACK"))
 	o.OverridesFile = cmp.Or(o.OverridesFile, os.Getenv("CG_OVERRIDES"))
 	if o.Transport == nil {
 		o.CAFile = cmp.Or(o.CAFile, os.Getenv("CG_CA"))
@@ -121,6 +124,14 @@ func (o Options) withFallbacks() Options {
 		o.Proxy = http.ProxyFromEnvironment
 	}
 	return o
+}
+
+func (s settings) includes(key string) bool {
+	return s.options.Keys == nil || slices.Contains(s.options.Keys, key)
+}
+
+func (s settings) keysWithoutDefault() []string {
+	return slices.DeleteFunc(slices.Clone(s.options.Keys), func(key string) bool { return s.defaults[key].text != "" })
 }
 
 func defaultInstance() string {

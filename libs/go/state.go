@@ -8,12 +8,16 @@ package guardian
 import (
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"sync/atomic"
 	"time"
 
 	"config-guardian.invalid/guardian/internal/overrides"
 )
+
+// neverConfirmed is the currentAt of values whose age is unknown: the defaults and a fallback.
+const neverConfirmed time.Duration = math.MinInt64
 
 // config is a published value or a default. The zero config is a missing one.
 type config struct {
@@ -129,7 +133,8 @@ func (c *Client) replace(s *snapshot, source Source) {
 	configs := make(map[string]config, len(s.Items))
 	c.putItems(configs, s.Items)
 	c.update(func(next *state) {
-		if next.scope != s.scope {
+		// The values of a fallback have no scope.
+		if next.scope != s.scope && next.scope != "" {
 			next.configs, next.index = nil, 0
 		}
 		currentAt := s.currentAt

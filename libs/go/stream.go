@@ -67,6 +67,9 @@ func (c *Client) streamHeader(index int64) http.Header {
 	if applied := c.applied.index.Load(); applied < index {
 		header.Set("X-Config-Applied", strconv.FormatInt(applied, 10))
 	}
+	if c.fallbackCode != "" {
+		header.Set("X-Config-Fallback", c.fallbackCode)
+	}
 	if !c.options.DisableRollouts {
 		header.Set("X-Config-Rollouts", "1")
 		header.Set("X-Config-Health", "1")

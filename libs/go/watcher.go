@@ -3,6 +3,7 @@ package guardian
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
 	"slices"
 	"time"
@@ -14,6 +15,8 @@ const (
 	pollAfter           = 2 * time.Minute // Without a stream.
 	streamRetryInterval = 5 * time.Minute // While polling.
 	minStableStream     = 10 * time.Second
+	// Values that no node has confirmed for this long mean an outage, and not just a failover or an election.
+	outageAfter = time.Minute
 )
 
 // watcher keeps the values up to date, by streaming, or by polling where streams do not get through.
@@ -30,7 +33,9 @@ type watcher struct {
 	canPoll     bool
 	etag        string
 	acceptedKey string
-	hasWarned   bool
+	hasWarned   bool // About the API key, a proxy or a secret, since a stream last worked.
+
+	outageLoggedAt time.Duration
 
 	rejectingNodes map[string]bool
 	round          round
@@ -44,7 +49,13 @@ type round struct {
 }
 
 func newWatcher(c *Client) *watcher {
+	outageLoggedAt := neverConfirmed
+	// A start without a node has logged the outage already.
+	if c.state.Load().source != SourceLive {
+		outageLoggedAt = c.clock.Now()
+	}
 	return &watcher{
+		outageLoggedAt: outageLoggedAt,
 		Client:         c,
 		backoff:        backoff{clock: c.clock},
 		rollouts:       rollouts{Client: c, stopDropTimer: func() {}},
@@ -76,6 +87,7 @@ func (w *watcher) run(ctx context.Context) {
 func (w *watcher) watch(ctx context.Context) (time.Duration, error) {
 	startedAt := w.clock.Now()
 	w.nextStreamAt = startedAt + streamRetryInterval
+	node := w.nodes.current()
 	s, err := w.openStream(ctx)
 	if err != nil {
 		return 0, err
@@ -83,6 +95,9 @@ func (w *watcher) watch(ctx context.Context) (time.Duration, error) {
 	err = s.follow(ctx)
 	if ctx.Err() != nil {
 		return 0, nil
+	}
+	if w.state.Load().currentAt < startedAt {
+		w.warnAboutOutage(fmt.Errorf("the stream of %s ended without current values: %w", node, err))
 	}
 	wasStable := w.clock.Now()-startedAt >= minStableStream
 	if wasStable {
@@ -120,7 +135,7 @@ func (w *watcher) poll(ctx context.Context) (time.Duration, error) {
 	}
 	w.acceptKey(ctx)
 	if w.canPoll {
-		w.warnOncePerOutage("Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead")
+		w.warnOnceUntilStream("Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead")
 	} else {
 		w.nextStreamAt = 0
 	}
@@ -154,7 +169,7 @@ func (w *watcher) handleFailure(ctx context.Context, err error) time.Duration {
 	w.nodes.advance()
 	w.round.failures++
 	if w.isKeyRejected(node, p) {
-		w.warnOncePerOutage("The API key was rejected, so the values are no longer updated", "error", err)
+		w.warnOnceUntilStream("The API key was rejected, so the values are no longer updated", "error", err)
 		return w.clock.Jitter(30*time.Second, time.Minute)
 	}
 	if p.code == codeSecretsKeyMissing {
@@ -163,8 +178,8 @@ func (w *watcher) handleFailure(ctx context.Context, err error) time.Duration {
 	if p.status == 0 || p.code == codeSecretsKeyMissing {
 		w.canPoll = false
 	}
-	if w.Status().Age > pollAfter && w.round.keylessNode == "" {
-		w.warnOncePerOutage("Cannot watch any node, so the values are becoming stale", "error", err)
+	if w.round.keylessNode == "" {
+		w.warnAboutOutage(err)
 	}
 	if p.status == http.StatusTooManyRequests {
 		return max(p.retryAfter, w.backoff.next())
@@ -195,7 +210,7 @@ func (w *watcher) endRound(ctx context.Context) time.Duration {
 	if s, err := w.nodes.read(ctx, failed.keylessNode, readOptions{isPartial: true, timeout: idleTimeout}); err == nil {
 		w.replacePartially(s, failed.decryptionError)
 	} else if ctx.Err() == nil {
-		w.warnOncePerOutage("The nodes cannot serve the configs until SECRETS_KEYS is corrected", "error", err)
+		w.warnOnceUntilStream("The nodes cannot serve the configs until SECRETS_KEYS is corrected", "error", err)
 	}
 	return w.clock.Jitter(4*time.Second, 5*time.Second)
 }
@@ -215,7 +230,15 @@ func (c *Client) reloadKey() bool {
 	return hasChanged
 }
 
-func (w *watcher) warnOncePerOutage(message string, attributes ...any) {
+// warnAboutOutage warns once per outage. It ends when a node confirms the values, and not when one merely opens a stream.
+func (w *watcher) warnAboutOutage(reason error) {
+	if w.Status().Age > outageAfter && w.state.Load().currentAt >= w.outageLoggedAt {
+		w.outageLoggedAt = w.clock.Now()
+		w.warn("Cannot watch any node, so the values are becoming stale", "error", reason)
+	}
+}
+
+func (w *watcher) warnOnceUntilStream(message string, attributes ...any) {
 	if !w.hasWarned {
 		w.warn(message, attributes...)
 	}

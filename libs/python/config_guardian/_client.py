@@ -10,6 +10,7 @@ from typing import Any
 from . import _settings as options
 from ._clock import Clock
 from ._errors import log
+from ._fallback import FallbackFile
 from ._flags import Flags
 from ._integrations import CeleryTasks, track_calls
 from ._lifecycle import Lifecycle
@@ -28,11 +29,11 @@ MAX_WAIT = 600
 @dataclass(frozen=True)
 class Status:
     source: Source
-    """`live` for values from a node, `cache` for the cache file, or `defaults`."""
+    """`live` for values from a node, `cache` for the cache or fallback file, or `defaults`."""
     index: int
     """The log index up to which the values are complete."""
     age: float
-    """The maximum age of the values in seconds, which is infinite for defaults. Nodes confirm them every 10 s."""
+    """The maximum age of the values in seconds, or infinity if it is unknown. Nodes confirm them every 10 s."""
     unavailable: tuple[str, ...]
     """The configs that no node can decrypt. They keep their last values."""
 
@@ -199,6 +200,7 @@ def connect(
     group: str | None = None,
     keys: Sequence[str] | None = None,
     cache_file: FilePath | None = None,
+    fallback: FilePath | None = None,
     defaults: Mapping[str, object] | None = None,
     wait: float = 5,
     overrides: FilePath | None = None,
@@ -218,8 +220,10 @@ def connect(
         group: A zone or build, which rollouts judge separately (`CG_GROUP`).
         keys: The configs to load, at most 200. The default is the whole project.
         cache_file: A file for the values, so that the service can start while no node responds.
-        defaults: Values for missing configs, and for starting without a node or a cache file.
-        wait: The seconds to wait for a node, before falling back to the cache file or the defaults.
+        fallback: A file with a saved response of `GET /v1/read` (`CG_FALLBACK`), or "" for none. The service starts
+            from it if no node responds and there are no cached values.
+        defaults: Values for missing configs, and for starting without a node, a cache file or a fallback.
+        wait: The seconds to wait for a node, before using the cache file, the fallback or the defaults.
         overrides: A file of local overrides (`CG_OVERRIDES`), or "" for none. It turns off `rollouts`.
         ca: A PEM file with the CAs to trust (`CG_CA`). TLS files are reread for each connection.
         cert: A PEM file with a client certificate (`CG_CERT`).
@@ -236,6 +240,7 @@ def connect(
         raise invalid_option("rollouts", f"True or False, got {rollouts!r}")
     overrides_file = options.resolve_path(overrides, "CG_OVERRIDES")
     patches = Overrides(overrides_file) if overrides_file else None
+    fallback_file = options.resolve_path(fallback, "CG_FALLBACK")
     settings = options.Settings(
         nodes=[options.Node(url, find_proxy(url, proxy)) for url in options.parse_urls(urls)],
         api_key=options.ApiKey(api_key),
@@ -244,6 +249,7 @@ def connect(
         group=options.parse_name("group", group) if group is not None or options.variable("CG_GROUP") else None,
         keys=None if keys is None else options.parse_keys(keys),
         cache_file=options.absolute_path(cache_file) if cache_file else None,
+        fallback=FallbackFile(fallback_file) if fallback_file else None,
         ca=options.resolve_path(ca, "CG_CA"),
         cert=options.resolve_path(cert, "CG_CERT"),
         cert_key=options.resolve_path(cert_key, "CG_CERT_KEY"),

@@ -12,6 +12,8 @@ from ._settings import Node
 from ._stream import Stream
 
 POLL_AFTER = 120
+# Values that no node has confirmed for this long mean an outage, and not just a failover or an election.
+OUTAGE_AFTER = 60
 POLL_INTERVAL = 10
 PARTIAL_POLL_INTERVAL = 5
 STREAM_RETRY_INTERVAL = 300
@@ -42,9 +44,14 @@ class Connection:
         self._round_errors: dict[Node, NodeError] = {}
         # One rejection is not conclusive, because a freshly installed node knows no keys yet.
         self._rejecting_nodes: set[Node] = set()
+        # Whether a rejected key or a proxy was logged since a stream last worked.
         self._has_warned = False
+        self._outage_logged_at = -math.inf
 
     def run(self) -> None:
+        # A start without a node has logged the outage already.
+        if self._store.published.source != "live":
+            self._outage_logged_at = self._clock.now()
         while not self._transport.is_stopped:
             try:
                 delay = self._attempt(self._transport.nodes[0])
@@ -72,6 +79,8 @@ class Connection:
         has_ended_normally = self._stream.follow(node, self._note_stream_activity)
         if self._transport.is_stopped:
             return 0
+        if self._store.published.confirmed_at < started_at:
+            self._warn_about_outage(f"the stream of {node} ended without current values")
         was_stable = self._clock.now() - started_at >= MIN_STABLE_TIME
         if was_stable:
             self._backoff = backoff_delays(self._clock)
@@ -115,10 +124,8 @@ class Connection:
             self._warn_once(f"The API key was rejected, so the values are no longer updated: {error}")
             return REJECTED_KEY_DELAY * self._clock.uniform(1, 2)
         self._was_disconnected |= error.status is None or error.is_undecryptable
-        published = self._store.published
-        is_stale = self._clock.now() - published.confirmed_at > POLL_AFTER
-        if is_stale and not error.is_undecryptable and not published.unavailable:
-            self._warn_once(f"Cannot watch any node, so the values are becoming stale: {error}")
+        if not error.is_undecryptable and not self._store.published.unavailable:
+            self._warn_about_outage(str(error))
         if error.status == 429:
             return max(error.retry_after, next(self._backoff))
         self._round_errors[node] = error
@@ -136,6 +143,13 @@ class Connection:
                 warn_unavailable(snapshot.unavailable)
             self._store.load(snapshot, self._clock.now())
         return PARTIAL_POLL_INTERVAL * self._clock.uniform(0.8, 1)
+
+    def _warn_about_outage(self, reason: str) -> None:
+        """Warns once per outage. It ends when a node confirms the values, and not when one merely opens a stream."""
+        confirmed_at, now = self._store.published.confirmed_at, self._clock.now()
+        if now - confirmed_at > OUTAGE_AFTER and confirmed_at >= self._outage_logged_at:
+            self._outage_logged_at = now
+            log.warning("Cannot watch any node, so the values are becoming stale: %s", reason)
 
     def _warn_once(self, message: str) -> None:
         if not self._has_warned:

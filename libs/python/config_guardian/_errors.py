@@ -13,7 +13,7 @@ class ConfigError(Exception):
     """Any error of this library. Its `code` is one of these:
 
     - `invalid-option`: an option is invalid, or the API key does not permit all `keys`.
-    - `no-values`: no node responded in time, and neither the cache file nor the defaults could be used.
+    - `no-values`: no node responded in time, and no cache file, fallback or defaults could be used.
     - `no-config`: the config does not exist or the API key does not permit it, and it has no default.
     - `unavailable`: no node can decrypt the config's secrets, and there is no earlier value or default.
     - `invalid-value`: the function passed to `bind` rejected the current value.

@@ -17,7 +17,7 @@ from ._settings import Node, Settings
 from ._wire import Snapshot
 
 MIN_TIMEOUT = 0.001
-# The first request asks for confirmed values, and the second for a fallback.
+# The first request asks for confirmed values, and the second for local or partial ones.
 MAX_REQUESTS_PER_NODE = 2
 
 
@@ -25,14 +25,16 @@ class InitialRead:
     def __init__(self, settings: Settings, transport: Transport, clock: Clock) -> None:
         # The best result: all values, confirmed by a quorum.
         self.confirmed: Snapshot | None = None
-        # A fallback: the newest values that a node has served without a quorum. They may be stale.
+        # The newest values that a node has served without a quorum. They may be stale.
         self.local: Snapshot | None = None
-        # A fallback: the values without the configs whose secrets the node cannot decrypt.
+        # The values without the configs whose secrets the node cannot decrypt.
         self.partial: Snapshot | None = None
         # The last error of each node that has failed.
         self.errors: dict[Node, NodeError] = {}
         # Whether the API key is valid, but may not read all the requested configs.
         self.is_not_permitted = False
+        # Whether the attempts ended because every node rejected the API key.
+        self.is_rejected = False
         self._settings = settings
         self._transport = transport
         self._reader = ProjectReader(settings, transport, clock)
@@ -63,6 +65,7 @@ class InitialRead:
                 # The key may have been rotated. A new one gets one more round, without a delay.
                 has_new_key = self._settings.api_key.reload()
                 if was_previous_key_rejected or not has_new_key:
+                    self.is_rejected = True
                     return
                 was_previous_key_rejected = True
                 continue

@@ -23,6 +23,7 @@ from ._signals import Signals
 from ._store import Store
 from ._stream import Stream
 from ._trial_reports import TrialReports
+from ._wire import Config
 from ._workers import Pool
 
 # A proxy that buffers streams delays the start by this much.
@@ -67,20 +68,25 @@ class Session:
         self._closed = threading.Event()
 
     def load(self, deadline: float) -> bool:
-        """Loads the first values from a node, the cache file or the defaults. Returns whether a quorum responded."""
+        """Loads the first values from a node, a file or the defaults. Returns whether a quorum responded."""
         self._check_tls_files()
         if self._cache and (cached := self._cache.read()):
             self._store.load(cached, self._clock.now(), "cache")
+        fallback = self._settings.fallback
+        fallback_configs = fallback.read(self._find_keys_without_default()) if fallback else None
         read = InitialRead(self._settings, self.transport, self._clock)
         read.run(deadline)
-        if read.confirmed:
-            self._store.load(read.confirmed, self._clock.now())
-            return True
-        if read.local and read.local.log_index >= self._store.published.index:
+        # A request that has outlasted the deadline may still set this.
+        confirmed = read.confirmed
+        if confirmed:
+            self._store.load(confirmed, self._clock.now())
+        elif read.local and read.local.log_index >= self._store.published.index:
             self._store.load(read.local, self._clock.now())
         else:
-            self._fall_back(read)
-        return False
+            self._start_without_node(read, fallback_configs)
+        if fallback and fallback_configs and self._store.published.source == "live":
+            fallback.check_against_node(fallback_configs, self._store.published.configs)
+        return confirmed is not None
 
     def start(self, previous: Session | None = None) -> None:
         self._store.on_applied = self._on_applied
@@ -153,17 +159,29 @@ class Session:
             except OSError as error:
                 raise ConfigError("invalid-option", f"ca, cert or cert_key: expected PEM files: {error}") from None
 
-    def _fall_back(self, read: InitialRead) -> None:
+    def _find_keys_without_default(self) -> list[str]:
+        return [key for key in self._settings.keys or [] if key not in self._store.defaults]
+
+    def _start_without_node(self, read: InitialRead, fallback_configs: dict[str, Config] | None) -> None:
         reasons = "; ".join(map(str, read.errors.copy().values())) or "no node responded in time"
         defaults = self._store.defaults
-        without_default = [key for key in self._settings.keys or [] if key not in defaults]
+        without_default = self._find_keys_without_default()
         # Unlike an outage, this never ends by itself.
         if read.is_not_permitted:
             raise ConfigError("invalid-option", reasons)
         if self._store.published.source == "cache":
             self._is_catching_up = True
             log.warning("Started with cached values, which may be stale: %s", reasons)
-        elif read.partial:
+            return
+        if (fallback := self._settings.fallback) and fallback_configs:
+            # A deployment with a wrong key must fail, or it would run unlisted and never get an update.
+            if not read.is_rejected:
+                keys = self._settings.keys or fallback_configs
+                self._store.load_fallback({key: fallback_configs[key] for key in keys if key in fallback_configs})
+                log.warning("Started with the values in %s, which may be stale: %s", fallback.path, reasons)
+                return
+            log.warning("Not using the fallback file, because the nodes reject the API key.")
+        if read.partial:
             self._store.load(read.partial, self._clock.now())
             warn_unavailable(read.partial.unavailable)
         elif defaults and not without_default:

@@ -11,6 +11,7 @@ from pathlib import Path
 from urllib.parse import SplitResult, quote, urlsplit
 
 from ._errors import ConfigError, log
+from ._fallback import FallbackFile
 from ._wire import to_json
 
 FilePath = str | os.PathLike[str]
@@ -95,6 +96,7 @@ class Settings:
     group: str | None
     keys: list[str] | None
     cache_file: Path | None
+    fallback: FallbackFile | None
     ca: Path | None
     cert: Path | None
     cert_key: Path | None
@@ -122,11 +124,13 @@ def split_url(text: str) -> SplitResult | None:
 
 def parse_urls(urls: str | Sequence[str] | None) -> list[SplitResult]:
     urls = variable("CG_URL") if urls is None else urls
-    if not urls:
+    entries = [urls] if isinstance(urls, str) else urls or []
+    texts = [text for entry in entries for text in str(entry).split(",") if text.strip()]
+    if not texts:
         raise invalid_option("urls", "at least one URL, such as http://127.0.0.1:8080. Pass it, or set CG_URL")
     parsed = []
-    for text in urls.strip(", ").split(",") if isinstance(urls, str) else urls:
-        url = split_url(str(text))
+    for text in texts:
+        url = split_url(text)
         if url is None or url.query or url.fragment or "@" in url.netloc:
             raise invalid_option("urls", "URLs such as https://cg-1.example.com:8080, without credentials or a query")
         parsed.append(url)

@@ -199,7 +199,8 @@ class Store:
     def load(self, snapshot: Snapshot, now: float, source: Source = "live") -> None:
         """Replaces all configs. The index may be lower than before, as after a restore."""
         with self.updating():
-            old = self.published if self.published.project == snapshot.project else Published()
+            # The values of a fallback have no project.
+            old = self.published if self.published.project in (snapshot.project, None) else Published()
             retained = {key: old.configs[key] for key in snapshot.unavailable if key in old.configs}
             self.published = Published(
                 configs=snapshot.configs | retained,
@@ -210,6 +211,12 @@ class Store:
                 confirmed_at=old.confirmed_at if retained else now - snapshot.age,
                 unavailable=snapshot.unavailable,
             )
+            self.refresh()
+
+    def load_fallback(self, configs: Mapping[str, Config]) -> None:
+        """Without an index and a project, these are never cached, and the first response of a node replaces them."""
+        with self.updating():
+            self.published = Published(configs, source="cache")
             self.refresh()
 
     def apply(self, index: int, changes: Mapping[str, Config | None]) -> None:

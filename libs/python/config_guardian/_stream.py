@@ -42,6 +42,8 @@ class Stream:
         # Index 0 requests a snapshot.
         index = published.index if is_same_project and not published.unavailable else 0
         headers = {"Last-Event-ID": str(index), **self.headers}
+        if self.settings.fallback and self.settings.fallback.problem:
+            headers["X-Config-Fallback"] = self.settings.fallback.problem
         # A thread of the service may still be running the listeners of a received change.
         applied_index = self.store.applied_index
         if applied_index < index:

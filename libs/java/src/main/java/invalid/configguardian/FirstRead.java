@@ -5,7 +5,6 @@ import invalid.configguardian.Status.Source;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Tries the nodes in turn until one returns all values, and starts from the best that there are.
@@ -23,7 +22,11 @@ final class FirstRead {
   private Optional<Listing> local = Optional.empty();
 
   private Optional<Listing> partial = Optional.empty();
+  private Optional<Listing> fallback = Optional.empty();
   private Optional<NodeException> forbidden = Optional.empty();
+
+  /** Whether every node rejects the API key. */
+  private boolean isRejected;
 
   FirstRead(Session session, long deadlineMs) {
     this.session = session;
@@ -34,6 +37,7 @@ final class FirstRead {
 
   /** Returns whether a quorum has confirmed the values. */
   boolean run() throws InterruptedException {
+    fallback = session.fallback.flatMap(file -> file.read(session.settings.keysWithoutDefault()));
     Backoff backoff = new Backoff(clock);
     while (remainingMs() > 0) {
       int rejections = tryEachNode();
@@ -44,11 +48,16 @@ final class FirstRead {
         continue;
       }
       if (rejections == nodes.count()) {
+        isRejected = true;
         break;
       }
       clock.sleep(Math.min(backoff.nextDelayMs(), remainingMs()));
     }
     applyBest();
+    Published published = session.store.published();
+    if (fallback.isPresent() && published.source() == Source.LIVE) {
+      session.fallback.orElseThrow().checkAgainstNode(fallback.get(), published.configs().keySet());
+    }
     return confirmed.isPresent();
   }
 
@@ -104,6 +113,10 @@ final class FirstRead {
   private void applyBest() {
     Store store = session.store;
     Published cached = store.published();
+    // A deployment with a wrong key must fail, or it would run unlisted and never get an update.
+    if (fallback.isPresent() && isRejected && cached.source() != Source.CACHE) {
+      session.log.warn("Not using the fallback file, because the nodes reject the API key.");
+    }
     if (confirmed.isPresent()) {
       store.replace(confirmed.get(), Source.LIVE);
     } else if (forbidden.isPresent()) {
@@ -113,6 +126,11 @@ final class FirstRead {
       store.replace(local.get(), Source.LIVE);
     } else if (cached.source() == Source.CACHE) {
       session.log.warn("Started with cached values, which may be stale. " + describeErrors());
+    } else if (fallback.isPresent() && !isRejected) {
+      store.replace(fallback.get().filter(session.settings::includes), Source.CACHE);
+      session.log.warn(
+          "Started with the values in %s, which may be stale. %s"
+              .formatted(session.fallback.orElseThrow().path, describeErrors()));
     } else if (partial.isPresent()) {
       store.replacePartially(partial.get(), describeErrors());
     } else if (session.settings.isOptional || hasAllDefaults()) {
@@ -126,8 +144,7 @@ final class FirstRead {
   }
 
   private boolean hasAllDefaults() {
-    Set<String> defaultKeys = session.settings.defaults.keySet();
-    return !defaultKeys.isEmpty() && defaultKeys.containsAll(session.settings.keys);
+    return !session.settings.defaults.isEmpty() && session.settings.keysWithoutDefault().isEmpty();
   }
 
   private String describeErrors() {

@@ -37,8 +37,8 @@ public sealed class Guardian permits TestGuardian {
 
   /**
    * Loads the configs, and keeps them up to date until {@link #close}. If no node responds within
-   * {@link Options#waitFor}, it starts from the cache file or the defaults, and connects in the
-   * background.
+   * {@link Options#waitFor}, it starts from the cache file, the fallback file or the defaults, and
+   * connects in the background.
    *
    * @throws GuardianException with the code {@code INVALID_OPTION} or {@code NO_VALUES}
    */
@@ -106,11 +106,11 @@ public sealed class Guardian permits TestGuardian {
   /** Returns the source and age of the values. */
   public Status status() {
     Status status = store.status();
-    if (connection.isPresent()) {
+    if (connection.isPresent() || status.source() == Status.Source.DEFAULTS) {
       return status;
     }
     // Values that a test has set never become stale.
-    Optional<Duration> age = status.age().map(elapsed -> Duration.ZERO);
+    Optional<Duration> age = Optional.of(Duration.ZERO);
     return new Status(status.source(), status.index(), age, status.unavailable());
   }
 

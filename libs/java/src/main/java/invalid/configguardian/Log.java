@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Writes the SDK's warnings, which never contain a config's value or the API key. */
+/** Writes the SDK's warnings and errors, which never contain a config's value or the API key. */
 final class Log {
   private final System.Logger logger;
   private final Set<String> warnedSubjects = ConcurrentHashMap.newKeySet();
@@ -19,6 +19,10 @@ final class Log {
 
   void warn(String message) {
     logger.log(System.Logger.Level.WARNING, message);
+  }
+
+  void error(String message) {
+    logger.log(System.Logger.Level.ERROR, message);
   }
 
   /** Logs only the first warning about each subject. */

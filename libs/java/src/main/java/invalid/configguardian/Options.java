@@ -23,6 +23,7 @@ public final class Options {
   @Nullable String group;
   List<String> keys = List.of();
   @Nullable Path cacheFile;
+  @Nullable Path fallbackFile;
   final Map<String, String> defaults = new TreeMap<>();
   Duration waitFor = Duration.ofSeconds(5);
   @Nullable Path overridesFile;
@@ -87,6 +88,15 @@ public final class Options {
   /** Stores the values in a file, so that the service can start while no node is reachable. */
   public Options cacheFile(@Nullable Path cacheFile) {
     this.cacheFile = cacheFile;
+    return this;
+  }
+
+  /**
+   * Sets a file with a saved response of {@code GET /v1/read} ({@code CG_FALLBACK}). The service
+   * starts from it if no node responds and there are no cached values.
+   */
+  public Options fallbackFile(@Nullable Path fallbackFile) {
+    this.fallbackFile = fallbackFile;
     return this;
   }
 

@@ -18,7 +18,11 @@ record Published(
     long currentAtMs,
     List<String> unavailable,
     long revision) {
-  static final Published NONE = new Published(Map.of(), 0, "", Source.DEFAULTS, 0, List.of(), 0);
+  /** The {@code currentAtMs} of values whose age is unknown: the defaults and a fallback. */
+  static final long NEVER_CONFIRMED = Long.MIN_VALUE;
+
+  static final Published NONE =
+      new Published(Map.of(), 0, "", Source.DEFAULTS, NEVER_CONFIRMED, List.of(), 0);
 
   /** The listing's index may be lower than the current one, as after a restore. */
   Published replacedBy(Listing listing, Map<String, Config> listed, Source newSource) {
@@ -33,7 +37,8 @@ record Published(
           revision + 1);
     }
     // A partial listing is not complete up to its index, and the missing configs keep their values.
-    Published previous = scope.equals(listing.scope()) ? this : NONE;
+    // The values of a fallback have no scope.
+    Published previous = scope.isEmpty() || scope.equals(listing.scope()) ? this : NONE;
     Map<String, Config> merged = new HashMap<>(listed);
     long mergedAtMs = listing.currentAtMs();
     for (String key : listing.unavailable()) {

@@ -3,6 +3,7 @@ package invalid.configguardian;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The parts of a connection that its watcher and its reporters share. */
 final class Session {
@@ -14,6 +15,7 @@ final class Session {
   final Credentials credentials;
   final Transport transport;
   final Nodes nodes;
+  final Optional<FallbackFile> fallback;
   final Store store;
   final Meter meter;
   final History history;
@@ -33,6 +35,7 @@ final class Session {
     credentials = settings.newCredentials();
     transport = settings.newTransport(clock);
     nodes = new Nodes(settings, credentials, transport, clock);
+    fallback = settings.fallbackFile.map(path -> new FallbackFile(path, log));
     history = new History(meter);
     background = new Background(clock);
     startedAtMs = clock.nowMs();

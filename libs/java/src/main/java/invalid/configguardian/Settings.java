@@ -27,6 +27,7 @@ final class Settings {
   final Map<String, String> defaults;
   final Overrides overrides;
   final Optional<Path> cacheFile;
+  final Optional<Path> fallbackFile;
   final long waitMs;
   final boolean takesRollouts;
   final boolean isOptional;
@@ -45,6 +46,7 @@ final class Settings {
     Optional<Path> overridesFile = path(options.overridesFile, "CG_OVERRIDES");
     overrides = overridesFile.map(Overrides::read).orElse(Overrides.NONE);
     cacheFile = Optional.ofNullable(options.cacheFile);
+    fallbackFile = path(options.fallbackFile, "CG_FALLBACK");
     waitMs = options.waitFor.toMillis();
     takesRollouts = options.rollouts && overridesFile.isEmpty();
     turns = Optional.ofNullable(takesRollouts ? options.turns : null);
@@ -67,6 +69,10 @@ final class Settings {
 
   boolean includes(String key) {
     return keys.isEmpty() || keys.contains(key);
+  }
+
+  List<String> keysWithoutDefault() {
+    return keys.stream().filter(key -> !defaults.containsKey(key)).toList();
   }
 
   Identity newIdentity() {
@@ -103,12 +109,9 @@ final class Settings {
   }
 
   private List<String> readUrls() {
-    List<String> listed = options.urls;
-    if (listed.isEmpty()) {
-      String variable = variable("CG_URL").orElse("");
-      listed =
-          Pattern.compile("[,\\s]+").splitAsStream(variable).filter(url -> !url.isEmpty()).toList();
-    }
+    String joined = text(String.join(",", options.urls), "CG_URL").orElse("");
+    List<String> listed =
+        Pattern.compile("[,\\s]+").splitAsStream(joined).filter(url -> !url.isEmpty()).toList();
     if (listed.isEmpty() && !isOptional) {
       throw invalidOption(
           "Set CG_URL or the option urls to a node, such as http://127.0.0.1:8080.");

@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param source the origin of the values
  * @param index the log index up to which the values are complete
- * @param age an upper bound, which is empty for defaults. Nodes confirm the values every ten
- *     seconds
+ * @param age an upper bound, which is empty for defaults and a fallback. Nodes confirm the values
+ *     every ten seconds
  * @param unavailable the configs that no node can decrypt. They keep their last values
  */
 public record Status(Source source, long index, Optional<Duration> age, List<String> unavailable) {
@@ -18,7 +18,7 @@ public record Status(Source source, long index, Optional<Duration> age, List<Str
   public enum Source {
     /** A node. */
     LIVE,
-    /** The cache file. */
+    /** The cache file or the fallback file. */
     CACHE,
     /** The defaults. */
     DEFAULTS

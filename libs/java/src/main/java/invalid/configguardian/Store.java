@@ -109,7 +109,7 @@ final class Store {
   Status status() {
     Published published = published();
     Optional<Duration> age =
-        published.source() == Source.DEFAULTS
+        published.currentAtMs() == Published.NEVER_CONFIRMED
             ? Optional.empty()
             : Optional.of(Duration.ofMillis(clock.nowMs() - published.currentAtMs()));
     return new Status(published.source(), published.index(), age, published.unavailable());

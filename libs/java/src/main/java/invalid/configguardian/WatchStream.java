@@ -103,6 +103,10 @@ final class WatchStream {
     if (session.settings.turns.isPresent()) {
       headers.put("X-Config-Turns", "1");
     }
+    session
+        .fallback
+        .flatMap(FallbackFile::problemCode)
+        .ifPresent(code -> headers.put("X-Config-Fallback", code));
     return headers;
   }
 

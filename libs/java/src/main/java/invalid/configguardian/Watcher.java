@@ -11,8 +11,11 @@ import java.util.concurrent.CompletableFuture;
  * fields belong to one thread. Each kind of attempt returns the delay before the next attempt.
  */
 final class Watcher {
-  /** After this time without a stream, the watcher polls, and warns about failures. */
+  /** After this time without a stream, the watcher polls. */
   private static final long MAX_TIME_WITHOUT_STREAM_MS = 120_000;
+
+  /** Values that no node has confirmed for this long mean an outage, and not just a failover. */
+  private static final long OUTAGE_AFTER_MS = 60_000;
 
   private static final long STREAM_RETRY_INTERVAL_MS = 300_000;
   private static final long MIN_STABLE_STREAM_MS = 10_000;
@@ -34,6 +37,9 @@ final class Watcher {
   private long lastStreamEventAtMs;
   private long nextStreamAtMs;
   private Optional<String> etag = Optional.empty();
+  private long outageLoggedAtMs = Published.NEVER_CONFIRMED;
+
+  /** Whether the API key, a proxy or a secret was logged since a stream last worked. */
   private boolean hasWarned;
 
   /** This distinguishes a proxy that blocks streams from an outage. */
@@ -51,6 +57,10 @@ final class Watcher {
     this.defaultsCheck = defaultsCheck;
     backoff = new Backoff(clock);
     lastStreamEventAtMs = clock.nowMs();
+    // A start without a node has logged the outage already.
+    if (session.store.published().source() != Source.LIVE) {
+      outageLoggedAtMs = clock.nowMs();
+    }
   }
 
   void run() {
@@ -88,6 +98,9 @@ final class Watcher {
     if (session.background.isStopped()) {
       return 0;
     }
+    if (session.store.published().currentAtMs() < startedAtMs) {
+      warnAboutOutage("The stream of " + nodes.current() + " ended without current values.");
+    }
     boolean wasStable = clock.nowMs() - startedAtMs >= MIN_STABLE_STREAM_MS;
     if (wasStable) {
       backoff.reset();
@@ -124,7 +137,7 @@ final class Watcher {
     }
     var _ = defaultsCheck.checkPermitted();
     if (hasPolled) {
-      warnOncePerOutage(
+      warnOnceUntilStream(
           "Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead.");
     } else {
       // The outage may be over, so a stream gets another try.
@@ -143,7 +156,7 @@ final class Watcher {
     }
     leaveNode();
     if (isKeyRejected(node, failure)) {
-      warnOncePerOutage(
+      warnOnceUntilStream(
           "The API key was rejected, so the values are no longer updated. " + failure.getMessage());
       return clock.jitterMs(30_000, 60_000);
     }
@@ -153,9 +166,8 @@ final class Watcher {
     if (failure.status == 0 || failure.isUndecryptable()) {
       hasPolled = false;
     }
-    if (isStale() && keylessNodeInRound.isEmpty()) {
-      warnOncePerOutage(
-          "Cannot watch any node, so the values are becoming stale. " + failure.getMessage());
+    if (keylessNodeInRound.isEmpty()) {
+      warnAboutOutage(failure.getMessage());
     }
     if (failure.status == 429) {
       return Math.max(failure.retryAfterMs, backoff.nextDelayMs());
@@ -163,13 +175,14 @@ final class Watcher {
     return failuresInRound < nodes.count() ? 0 : endRound();
   }
 
-  private boolean isStale() {
-    return session
-        .store
-        .status()
-        .age()
-        .map(age -> age.toMillis() > MAX_TIME_WITHOUT_STREAM_MS)
-        .orElse(true);
+  /** Warns once per outage. It ends when a node confirms the values, not when a stream opens. */
+  private void warnAboutOutage(String reason) {
+    long currentAtMs = session.store.published().currentAtMs();
+    long nowMs = clock.nowMs();
+    if (currentAtMs < nowMs - OUTAGE_AFTER_MS && currentAtMs >= outageLoggedAtMs) {
+      outageLoggedAtMs = nowMs;
+      session.log.warn("Cannot watch any node, so the values are becoming stale. " + reason);
+    }
   }
 
   /** This needs a 401 from every node, because a freshly installed one knows no keys yet. */
@@ -204,13 +217,13 @@ final class Watcher {
       Listing listing = nodes.read(node.url(), Nodes.ReadMode.PARTIAL, Exchange.Limits.IDLE);
       session.store.replacePartially(listing, node.error());
     } catch (NodeException e) {
-      warnOncePerOutage(
+      warnOnceUntilStream(
           "The nodes cannot serve the configs until SECRETS_KEYS is corrected. " + e.getMessage());
     }
     return clock.jitterMs(4000, 5000);
   }
 
-  private void warnOncePerOutage(String message) {
+  private void warnOnceUntilStream(String message) {
     if (!hasWarned && !session.background.isStopped()) {
       session.log.warn(message);
     }

@@ -103,6 +103,7 @@ final class ConformanceDriver {
       case "group" -> options.group(value.asString());
       case "apiKey" -> options.apiKey(value.asString());
       case "cacheFile" -> options.cacheFile(Path.of(value.asString()));
+      case "fallback" -> options.fallbackFile(Path.of(value.asString()));
       case "overrides" -> options.overridesFile(Path.of(value.asString()));
       case "defaults" ->
           fieldsOf(value).forEach((key, json) -> options.defaultValue(key, json.toString()));

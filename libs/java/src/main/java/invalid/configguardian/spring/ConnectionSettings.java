@@ -34,6 +34,7 @@ final class ConnectionSettings {
           "cg.ca",
           "cg.cert",
           "cg.cert-key",
+          "cg.fallback",
           "cg.overrides");
 
   private static final List<String> OPTIONS =
