@@ -895,7 +895,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `state-too-large`: Memory budget exceeded. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -1615,7 +1615,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`version-conflict`: Version conflict. `name-taken`: Name already in use. `schema-id-taken`: Schema $id already in use. `schema-in-use`: Schema in use. `schema-breaks-configs`: Schema change breaks existing configs."
+          description: "`version-conflict`: Version conflict. `name-taken`: Name already in use. `schema-id-taken`: Schema $id already in use. `schema-in-use`: Schema in use. `schema-breaks-configs`: Schema change breaks existing configs. `state-too-large`: Memory budget exceeded."
           content:
             application/problem+json:
               schema:
@@ -1797,7 +1797,11 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/name-taken"
+          description: "`name-taken`: Name already in use. `schema-id-taken`: Schema $id already in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -3374,7 +3378,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `rollout-not-ready`: Rollout cannot take this step. `no-participants`: No instance can take part in the rollout. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `state-too-large`: Memory budget exceeded. `request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `rollout-not-ready`: Rollout cannot take this step. `no-participants`: No instance can take part in the rollout. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
@@ -4284,7 +4288,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `no-participants`: No instance can take part in the rollout. `rollout-not-ready`: Rollout cannot take this step. `risky-change`: Risky change."
+          description: "`request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `state-too-large`: Memory budget exceeded. `too-many-secrets`: Secret limit reached. `no-participants`: No instance can take part in the rollout. `rollout-not-ready`: Rollout cannot take this step. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -4402,7 +4406,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request. `risky-change`: Risky change."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `state-too-large`: Memory budget exceeded. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -4657,7 +4661,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `state-too-large`: Memory budget exceeded. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
           content:
             application/problem+json:
               schema:
@@ -4726,7 +4730,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `state-too-large`: Memory budget exceeded. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
@@ -4797,7 +4801,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `state-too-large`: Memory budget exceeded. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -4864,7 +4868,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `state-too-large`: Memory budget exceeded. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes."
           content:
             application/problem+json:
               schema:
@@ -5466,7 +5470,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `state-too-large`: Memory budget exceeded. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -5709,7 +5713,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/stages-required-3a01f"
+          $ref: "#/components/responses/stages-required-01015"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -5831,7 +5835,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/stages-required-3a01f"
+          $ref: "#/components/responses/stages-required-01015"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -6054,7 +6058,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`config-linked`: Config is linked. `link-conflict`: Config cannot be shared or linked. `source-less-protected`: Shared config is less protected than its consumer. `rollout-running`: Config is in a rollout. `too-many-copies`: Too many copies of shared configs."
+          description: "`config-linked`: Config is linked. `link-conflict`: Config cannot be shared or linked. `source-less-protected`: Shared config is less protected than its consumer. `state-too-large`: Memory budget exceeded. `rollout-running`: Config is in a rollout. `too-many-copies`: Too many copies of shared configs."
           content:
             application/problem+json:
               schema:
@@ -6118,7 +6122,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`config-in-use`: Config in use. `too-many-emergencies`: Too many unacknowledged emergency changes. `link-conflict`: Config cannot be shared or linked. `too-many-secrets`: Secret limit reached."
+          description: "`config-in-use`: Config in use. `too-many-emergencies`: Too many unacknowledged emergency changes. `link-conflict`: Config cannot be shared or linked. `too-many-secrets`: Secret limit reached. `state-too-large`: Memory budget exceeded."
           content:
             application/problem+json:
               schema:
@@ -6378,7 +6382,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes. `risky-change`: Risky change."
+          description: "`version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes. `risky-change`: Risky change. `state-too-large`: Memory budget exceeded."
           content:
             application/problem+json:
               schema:
@@ -6628,7 +6632,11 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/name-taken"
+          description: "`name-taken`: Name already in use. `schema-id-taken`: Schema $id already in use. `state-too-large`: Memory budget exceeded."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -8118,7 +8126,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/name-taken-128d3"
+          $ref: "#/components/responses/name-taken"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -8231,7 +8239,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/name-taken-128d3"
+          $ref: "#/components/responses/name-taken"
         "412":
           $ref: "#/components/responses/version-conflict"
         "413":
@@ -9521,7 +9529,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`import-differs`: Import conflicts with existing data. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `schema-id-taken`: Schema $id already in use. `too-many-secrets`: Secret limit reached. `request-not-ready`: Change request cannot be published. `key-taken`: Config key already exists. `version-conflict`: Version conflict. `risky-change`: Risky change."
+          description: "`import-differs`: Import conflicts with existing data. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `schema-id-taken`: Schema $id already in use. `state-too-large`: Memory budget exceeded. `too-many-secrets`: Secret limit reached. `request-not-ready`: Change request cannot be published. `key-taken`: Config key already exists. `version-conflict`: Version conflict. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -10893,7 +10901,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`cluster-not-empty`: Cluster not empty."
+          description: "`cluster-not-empty`: Cluster not empty. `state-too-large`: Memory budget exceeded."
           content:
             application/problem+json:
               schema:
@@ -18058,6 +18066,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/DryRunItemDto"
+        growthBytes:
+          type: integer
+          format: int64
+          example: 4096
+          description: "With `earlierGrowthBytes`: the memory that this part and the earlier ones need together."
         warnings:
           description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
@@ -18267,6 +18280,11 @@ components:
           description: "With `dryRun`: return the `warnings` of a change request with these fields, not of a direct write."
           allOf:
             - $ref: "#/components/schemas/PreviewedRequestDto"
+        earlierGrowthBytes:
+          type: integer
+          format: int64
+          example: 0
+          description: "For the dry runs of a change in several parts: 0 for the first part, and then the `growthBytes` of the previous one. The dry run returns 409 `state-too-large` if these parts together exceed the memory budget."
       required:
         - title
         - items
@@ -23212,6 +23230,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ChangesetResultItemDto"
+        growthBytes:
+          type: integer
+          format: int64
+          example: 4096
+          description: "With `earlierGrowthBytes`: the memory that this part and the earlier ones need together."
         warnings:
           description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
@@ -23831,12 +23854,6 @@ components:
           schema:
             $ref: "#/components/schemas/ProblemDto"
     name-taken:
-      description: "`name-taken`: Name already in use. `schema-id-taken`: Schema $id already in use."
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/ProblemDto"
-    name-taken-128d3:
       description: "`name-taken`: Name already in use. `version-conflict`: Version conflict."
       content:
         application/problem+json:
@@ -24023,13 +24040,13 @@ components:
           schema:
             $ref: "#/components/schemas/ProblemDto"
     stages-required:
-      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `state-too-large`: Memory budget exceeded. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    stages-required-3a01f:
-      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+    stages-required-01015:
+      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `state-too-large`: Memory budget exceeded. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
       content:
         application/problem+json:
           schema:

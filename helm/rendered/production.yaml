@@ -3666,6 +3666,16 @@ spec:
             summary: 'The data disk of {{ $labels.instance }} has only {{ $value | humanizePercentage }} free.'
             description: 'The node exits when it can no longer write its log.'
             runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardiandiskfills
+        - alert: ConfigGuardianStateNearBudget
+          # All nodes hold the same state, so the one with the smallest budget decides.
+          expr: max by (namespace, service) (config_guardian_state_bytes{job="config-guardian"} / config_guardian_state_budget_bytes{job="config-guardian"}) > 0.8
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: 'The state uses {{ $value | humanizePercentage }} of its memory budget.'
+            description: 'At 100%, writes that add configs or make them larger are refused.'
+            runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardianstatenearbudget
         - alert: ConfigGuardianDatabaseDiskFills
           # Warns earlier than the alert for DATA_DIR, because all nodes store the same history and fill up together.
           expr: config_guardian_database_volume_free_bytes{job="config-guardian"} / config_guardian_database_volume_size_bytes{job="config-guardian"} < 0.2

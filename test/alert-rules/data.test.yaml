@@ -432,6 +432,28 @@ tests:
               summary: 'Log timestamps are 2h 0m 0s ahead of the clock on a.'
               description: 'A node has the wrong time. Sessions and API key grace periods expire early while the leader has a fast clock.'
               runbook_url: docs/runbook.md#configguardianlogtimeahead
+  - name: 'fires once per cluster when the state nears the smallest budget of any node'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_state_bytes{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '70x4 90x10'
+      - series: 'config_guardian_state_bytes{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '70x4 90x10'
+      - series: 'config_guardian_state_budget_bytes{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '100x15'
+      - series: 'config_guardian_state_budget_bytes{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '1000x15'
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: ConfigGuardianStateNearBudget
+      - eval_time: 11m
+        alertname: ConfigGuardianStateNearBudget
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, severity: warning }
+            exp_annotations:
+              summary: 'The state uses 90% of its memory budget.'
+              description: 'At 100%, writes that add configs or make them larger are refused.'
+              runbook_url: docs/runbook.md#configguardianstatenearbudget
   - name: 'fires once per cluster for an expiry that keeps failing'
     interval: 1m
     input_series:

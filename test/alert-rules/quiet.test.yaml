@@ -17,6 +17,10 @@ tests:
         values: '0x90'
       - series: 'config_guardian_expiries_failing{job="config-guardian",namespace="prod",service="cg",instance="a"}'
         values: '0x90'
+      - series: 'config_guardian_state_bytes{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '79x90'
+      - series: 'config_guardian_state_budget_bytes{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '100x90'
       - series: 'config_guardian_rollout_wait_seconds{job="config-guardian",namespace="prod",service="cg",instance="a"}'
         values: '0x90'
       - series: 'config_guardian_circuit_state{job="config-guardian",namespace="prod",service="cg",instance="a",to="redis",use="limits"}'
@@ -220,6 +224,8 @@ tests:
         alertname: ConfigGuardianMirrorLags
       - eval_time: 80m
         alertname: ConfigGuardianExpiriesFail
+      - eval_time: 80m
+        alertname: ConfigGuardianStateNearBudget
       - eval_time: 80m
         alertname: ConfigGuardianRolloutWaiting
       - eval_time: 80m

@@ -47,6 +47,7 @@ const invalidValues: Readonly<Record<string, string>> = {
   MAX_SCHEMA_BYTES: '0',
   MAX_REQUEST_BYTES: '1GiB',
   MAX_RESPONSE_BYTES: '1KiB',
+  MAX_STATE_BYTES: '1GB',
   MAX_DEPTH: '1e3',
   REQUEST_TIMEOUT: '10ms',
   KEEP_ALIVE_TIMEOUT: '5',

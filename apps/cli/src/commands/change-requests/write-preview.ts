@@ -74,7 +74,12 @@ export async function previewNewConfigs(
   const body = { format: 1, schemas: { [schema]: {} }, configs: Object.fromEntries(entries) };
   return api
     .check<ApiSchemas['ImportDto']>(`/v1/projects/${projectId}/import`, body, { query: { dryRun: true } })
-    .then(({ warnings = [] }) => warnings, toFailureWarnings);
+    .then(({ warnings = [] }) => warnings)
+    .catch((error: unknown) => {
+      // No later dry run has these configs, and the real run would create their schemas before it fails.
+      if (error instanceof ApiError && error.code === 'state-too-large') throw error;
+      return toFailureWarnings(error);
+    });
 }
 
 /** The preview of a rollback or undo knows which change to undo instead, so that a temporary value keeps its expiry. */

@@ -249,7 +249,9 @@ async function applyInParts(
     withFileLocations(steps, targetFlags, () =>
       sendChangeset(api, { ...toChangesetBody({ ...plan, items }, options), ...overrides }, query),
     );
-  const previews = await validateParts(comparison.project, parts, options, (part) => send(part, { dryRun: true }));
+  const previews = await validateParts(comparison.project, parts, options, (part, earlierGrowthBytes) =>
+    send(part, { dryRun: true, earlierGrowthBytes }),
+  );
   warnAboutAffectedRequests(context, previews);
   if (options.dryRun) {
     out.differences(differences, describeDifferences(differences));

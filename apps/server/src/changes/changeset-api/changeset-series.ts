@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
 import type { Warning } from '@config-guardian/values';
+import { configGrowthBytes } from '../../content/configs/config-growth';
 import { bypassesApproval, intentOf } from '../../content/write-gate/change-intent';
 import type { ChangeIntent } from '../../content/write-gate/change-intent.rules';
 import { enforceEmergencyLimit } from '../../content/write-gate/change-request.rules';
@@ -22,7 +23,7 @@ import type { DryRunResponse } from './changesets.service';
 import type { SimulatedItem, DryRunItem } from '../changesets/dry-run-item';
 import { errorsAt } from '../changesets/item-errors';
 import { asItemRejection } from '../changesets/map-items';
-import { inBatches, withEventLoopBreaks, batchLengths } from '../changesets/series-batches';
+import { inBatches, withEventLoopBreaks, batchLengths, peakGrowth, sumByBatch } from '../changesets/series-batches';
 import type { ChangeInputs } from '../changesets/series-batches';
 import { SeriesCommands } from './series-commands';
 import { termsOf, WriteWarnings } from '../../content/write-gate/write-warnings';
@@ -46,7 +47,17 @@ export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' 
   /** Returns the warnings about the change as a whole. Called after the first pass over `items`. */
   readonly findWarnings?: () => readonly Warning[];
   /** Called after all items pass validation and before the first one is written. */
-  readonly prepare?: () => Promise<void>;
+  readonly prepare?: (context: RequestContext) => Promise<void>;
+  /** The memory that `prepare` adds to the state. */
+  readonly preparedBytes?: number;
+}
+
+/** How a series is split into changesets, and the memory that they add to the state. */
+interface SeriesPlan {
+  readonly lengths: readonly number[];
+  readonly batchGrowths: readonly number[];
+  /** Includes `preparedBytes`. */
+  readonly peakBytes: number;
 }
 
 export interface Batch {
@@ -87,8 +98,11 @@ export class ChangesetSeries {
     const responses = await this.#loadResponses(commands.writtenIds, context);
     if (commands.isFinished) return responses;
     if (responses.length > 0) context.warningReport?.close();
-    const lengths = batchLengths(await this.#validateAll(input, context, submissionOf(input)));
-    await input.prepare?.();
+    const { lengths, batchGrowths, peakBytes } = await this.#validateAll(input, context, submissionOf(input));
+    // The memory of all changesets is reserved up front, so that concurrent writes cannot stop the series halfway.
+    using reservation = this.consensus.budget.reserve(peakBytes);
+    await input.prepare?.({ ...context, isExemptFromBudget: true });
+    reservation.release(input.preparedBytes ?? 0);
     let [batchCount, offset] = [0, 0];
     for await (const items of inBatches(input.items, lengths)) {
       batchCount += 1;
@@ -96,8 +110,9 @@ export class ChangesetSeries {
       try {
         // Unflushed changes are held in memory, so wait for the database to catch up.
         if (batchCount > 1) await this.consensus.waitForFlush(this.#withFreshDeadline(context).deadline);
-        const batchContext = { ...this.#withFreshDeadline(context), ...commandIdentity };
+        const batchContext = { ...this.#withFreshDeadline(context), ...commandIdentity, isExemptFromBudget: true };
         responses.push(await this.#writeBatch(input, items, batchContext));
+        reservation.release(batchGrowths[batchCount - 1] ?? 0);
       } catch (error) {
         throw toSeriesError(error, responses, (itemError) => withSeriesPointer(itemError, input, items, offset));
       }
@@ -117,6 +132,7 @@ export class ChangesetSeries {
   ): Promise<readonly DryRunResponse[]> {
     const results: DryRunItem[] = [];
     const sizes: number[] = [];
+    const growths: number[] = [];
     const submission = { ...submissionOf(input), changeRequest: input.previewedRequest, isDryRun: true };
     const inspection = this.#inspect(submission, context);
     for await (const [item, pointer] of withPointers(input)) {
@@ -125,13 +141,15 @@ export class ChangesetSeries {
       const diffFits = result.item.changes.text === '[]' || budget.trySpend(result.item.changes);
       results.push(diffFits ? result.item : withoutValues(result.item));
       sizes.push(result.bytes);
+      growths.push(result.write ? configGrowthBytes(this.consensus.state, item, result.write.after) : 0);
       if (result.write) await inspection.add(result.write);
     }
+    const { lengths } = this.#planWithinBudget(input, sizes, growths);
     await recordWarnings(input, inspection, submission, context);
     const { title, note } = input;
     const createdAt = new Date(this.consensus.now).toISOString();
     let offset = 0;
-    return mapInSlices(batchLengths(sizes), (length) => {
+    return mapInSlices(lengths, (length) => {
       const items = results.slice(offset, offset + length);
       offset += length;
       const valid = items.every(({ errors }) => errors.length === 0);
@@ -147,16 +165,17 @@ export class ChangesetSeries {
     context: RequestContext,
   ): AsyncGenerator<Batch, void> {
     const submission = { ...submissionOf(input), emergency: undefined, changeRequest };
-    const lengths = batchLengths(await this.#validateAll(input, context, submission));
+    const { lengths } = await this.#validateAll(input, context, submission);
     let count = 0;
     for await (const items of inBatches(input.items, lengths)) yield { items, isLast: ++count === lengths.length };
   }
 
-  /** Validates all items and returns the size of each. Rejects with the errors of all invalid items. */
-  async #validateAll(input: SeriesInput, context: RequestContext, submission: Submission): Promise<readonly number[]> {
+  /** Validates all items and splits them into batches. Rejects with the errors of all invalid items. */
+  async #validateAll(input: SeriesInput, context: RequestContext, submission: Submission): Promise<SeriesPlan> {
     const isChangeRequest = submission.changeRequest !== undefined;
     const inspection = this.#inspect(submission, context);
     const sizes: number[] = [];
+    const growths: number[] = [];
     const errors = new ErrorList();
     let firstRejection: Rejected | undefined;
     const isEmergencyWrite = bypassesApproval(input) && !isChangeRequest;
@@ -172,6 +191,7 @@ export class ChangesetSeries {
         if (sizeRejection) throw sizeRejection;
         if (changeRequestRequired && !isChangeRequest) throw changeRequestRequired;
         sizes.push(bytes);
+        growths.push(configGrowthBytes(this.consensus.state, item, simulated.content));
         await inspection.add(toCheckedWrite(item, simulated));
       } catch (error) {
         const rejection = asItemRejection(error);
@@ -181,8 +201,22 @@ export class ChangesetSeries {
       }
     }
     if (firstRejection) reject(firstRejection.code, { errors: errors.toArray() });
+    const plan = this.#planWithinBudget(input, sizes, growths);
     await recordWarnings(input, inspection, submission, context);
-    return sizes;
+    return plan;
+  }
+
+  /** Takes each item's size in the log and its growth of the state. Rejects if the series does not fit in memory. */
+  #planWithinBudget(
+    { preparedBytes = 0 }: SeriesInput,
+    sizes: readonly number[],
+    growths: readonly number[],
+  ): SeriesPlan {
+    const lengths = batchLengths(sizes);
+    const batchGrowths = sumByBatch(growths, lengths);
+    const peakBytes = peakGrowth([preparedBytes, ...batchGrowths]);
+    this.consensus.budget.require(peakBytes);
+    return { lengths, batchGrowths, peakBytes };
   }
 
   #inspect(submission: Submission, context: RequestContext): WriteInspection {

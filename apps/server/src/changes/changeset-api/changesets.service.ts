@@ -52,9 +52,10 @@ export class ChangesetsService {
     // Items that claim to undo a change must match the server's plan. A retry is exempt: its undo is already applied.
     const mustVerifyUndo = dto.reverts !== undefined && !this.consensus.findRepeated(context);
     const changes = mustVerifyUndo ? await this.undoPlans.verify(dto.reverts, items, context) : { items };
-    const { title, isRollback } = dto;
+    const { title, isRollback, earlierGrowthBytes } = dto;
     const previewedRequest = parsePreviewedRequest(dto);
-    return this.applyOrDryRun({ title, isRollback, previewedRequest, ...intentOf(dto), ...changes }, dto, context);
+    const input = { title, isRollback, previewedRequest, earlierGrowthBytes, ...intentOf(dto), ...changes };
+    return this.applyOrDryRun(input, dto, context);
   }
 
   /** Applies the inverse of a changeset, provided that none of its configs has changed since. */
@@ -91,12 +92,13 @@ export class ChangesetsService {
     const metadata = { title, note, revertedBy: null, createdBy: context.actorId };
     enforceIntentLimits(this.consensus, input, projectsOf(input.items), context);
     if (dryRun) {
-      const results = await this.writer.dryRun(input, context);
+      const { items: results, growthBytes } = await this.writer.dryRun(input, context);
       // Except in an emergency, warn about items that would undo only part of an approved changeset.
       const items = bypassesApproval(input) ? results : await this.partialUndos.addWarnings(results, context);
       const valid = items.every(({ errors }) => errors.length === 0);
+      const growth = input.earlierGrowthBytes === undefined ? {} : { growthBytes };
       const createdAt = new Date(this.consensus.now).toISOString();
-      return withAuthor(this.consensus.state, context, { valid, ...metadata, createdAt, items });
+      return withAuthor(this.consensus.state, context, { valid, ...metadata, createdAt, items, ...growth });
     }
     const { result, repeated } = await this.writer.write(input, context);
     // The stored result of a retried request has no items, so its response comes from the history.

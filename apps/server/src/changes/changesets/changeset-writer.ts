@@ -13,6 +13,7 @@ import { Rejected, reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { configs } from '../../content/configs/tables/configs.table';
+import { configGrowthBytes } from '../../content/configs/config-growth';
 import { enforceCopyLimits } from '../../content/configs/copies/copy-limits.rules';
 import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -53,10 +54,12 @@ export interface ChangesetInput extends ChangeIntent {
   readonly items: readonly ChangeInput[];
   /** The change that the items undo, as verified by `UndoPlans`. */
   readonly undo?: UndoneChange | undefined;
-  /** The caller's statement that the items restore an earlier state. It affects only the checks for risks. */
+  /** The caller's statement that the items restore an earlier state, which neither risks nor the memory budget refuse. */
   readonly isRollback?: boolean | undefined;
   /** For a dry run, the change request whose risks it reports. */
   readonly previewedRequest?: Submission['changeRequest'];
+  /** For a dry run, the memory that the earlier parts of the same change need. */
+  readonly earlierGrowthBytes?: number | undefined;
   /** The change request that this changeset publishes. */
   readonly request?: {
     readonly id: string;
@@ -94,7 +97,8 @@ export class ChangesetWriter {
   ) {}
 
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
-  async write(input: ChangesetInput, context: RequestContext): Promise<Executed<AppliedChangeset>> {
+  async write(input: ChangesetInput, requestContext: RequestContext): Promise<Executed<AppliedChangeset>> {
+    const context = input.isRollback ? { ...requestContext, isExemptFromBudget: true } : requestContext;
     const prepare = await this.preparePayload(input, context);
     const patchedConfigs = input.items.filter(({ operation }) => operation === 'patch').map(qualifiedKeyOf);
     const command = input.items.some(({ planned }) => planned?.lastGoodUntil) ? restoreLastGood : applyChangeset;
@@ -152,6 +156,8 @@ export class ChangesetWriter {
       enforceChangesetLimits(items.length, bytes);
       // An environment's item may refer to the version that another item is about to create in the base project.
       tryEach(validated, (item) => requireBaseItemWrites(this.consensus.state, item, validated));
+      // Opening a change request stores no content in memory, but there is no point in one that cannot be published.
+      if (submission.changeRequest) this.consensus.budget.require(this.#growthOf(writes, submission));
       await this.warnings.check(writes, submission, context);
       return validated;
     };
@@ -159,9 +165,10 @@ export class ChangesetWriter {
 
   /** Returns the diff or the errors of each item. Rejects if a role is missing or the changeset is too large. */
   async dryRun(
-    input: IntentInput & Pick<ChangesetInput, 'items' | 'undo' | 'isRollback' | 'previewedRequest'>,
+    input: IntentInput &
+      Pick<ChangesetInput, 'items' | 'undo' | 'isRollback' | 'previewedRequest' | 'earlierGrowthBytes'>,
     context: RequestContext,
-  ): Promise<readonly DryRunItem[]> {
+  ): Promise<{ readonly items: readonly DryRunItem[]; readonly growthBytes: number }> {
     const { items } = input;
     enforceChangesetLimits(items.length);
     tryEach(items, (item) => this.#requireRole(item, context));
@@ -184,12 +191,20 @@ export class ChangesetWriter {
       .filter(({ before, after }) => before !== after)
       .map(({ projectId, key, after }) => ({ projectId, key, content: after }));
     enforceCopyLimits(this.consensus.state, changedConfigs);
+    const growthBytes = (input.earlierGrowthBytes ?? 0) + this.#growthOf(writes, submissionOf(input));
+    this.consensus.budget.require(growthBytes);
     await this.warnings.check(
       writes,
       { ...submissionOf(input), changeRequest: input.previewedRequest, isDryRun: true },
       context,
     );
-    return results;
+    return { items: results, growthBytes };
+  }
+
+  /** Returns the memory for which the budget could refuse the writes. */
+  #growthOf(writes: readonly CheckedWrite[], { isRollback }: Submission): number {
+    if (isRollback || writes.every(({ targetVersion, planned }) => targetVersion !== undefined || planned)) return 0;
+    return writes.reduce((sum, write) => sum + configGrowthBytes(this.consensus.state, write, write.after), 0);
   }
 
   #contentsOf(item: ChangesetItem): Pick<SimulatedItem, 'currentContent' | 'content' | 'writtenPaths'> {

@@ -32,7 +32,7 @@ import { maxPatchOperations } from './patches/patch-content';
 import { ExpiryWarningDto } from './warnings/expiry-warning.dto';
 import { ContentRemovedProperty } from '../../content/configs/history/config-revisions.dto';
 import type { RemovalReason } from '../../storage/database/columns';
-import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
+import { IsIntBetween, IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
 import { WarningsProperty } from '../../common/http/warnings.dto';
 import { AsRequestProperty } from './previewed-request.dto';
 
@@ -212,6 +212,18 @@ export class CreateChangesetDto extends ChangeIntentDto {
 
   @AsRequestProperty()
   readonly asRequest?: object;
+
+  @ApiPropertyOptional({
+    type: 'integer',
+    format: 'int64',
+    example: 0,
+    description:
+      'For the dry runs of a change in several parts: 0 for the first part, and then the `growthBytes` of the ' +
+      'previous one. The dry run returns 409 `state-too-large` if these parts together exceed the memory budget.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsIntBetween(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)
+  readonly earlierGrowthBytes?: number;
 }
 
 export class RevertChangesetDto extends ChangeIntentDto {
@@ -461,6 +473,14 @@ export class ChangesetDryRunDto extends ChangesetMetadataDto {
 
   @ApiProperty({ type: [DryRunItemDto] })
   readonly items: readonly DryRunItemDto[];
+
+  @ApiPropertyOptional({
+    type: 'integer',
+    format: 'int64',
+    example: 4096,
+    description: 'With `earlierGrowthBytes`: the memory that this part and the earlier ones need together.',
+  })
+  readonly growthBytes?: number;
 
   @WarningsProperty()
   readonly warnings?: readonly Warning[];

@@ -23,6 +23,27 @@ export function batchLengths(sizes: readonly number[]): readonly number[] {
   return length === 0 ? lengths : [...lengths, length];
 }
 
+/** Takes one number for each item, and returns their sum for each batch. */
+export function sumByBatch(numbers: readonly number[], lengths: readonly number[]): readonly number[] {
+  let offset = 0;
+  return lengths.map((length) => {
+    const batch = numbers.slice(offset, offset + length);
+    offset += length;
+    return batch.reduce((sum, number) => sum + number, 0);
+  });
+}
+
+/** Returns the most memory that a series needs at any time. A later batch may free some, but too late. */
+export function peakGrowth(batchGrowths: readonly number[]): number {
+  let total = 0;
+  let peak = 0;
+  for (const growth of batchGrowths) {
+    total += growth;
+    peak = Math.max(peak, total);
+  }
+  return peak;
+}
+
 /**
  * Passes the items through and yields to the event loop between them, because producing an item can take as long as
  * validating it.

@@ -2,6 +2,7 @@ import { pointerOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { InputError } from '../../common/problems/rejected';
 import { reject } from '../../common/problems/rejected';
+import { rowBytes } from '../../storage/consensus/state/row-size';
 import type { StateView } from '../../storage/consensus/state/state';
 import { schemas } from '../../content/schemas/schemas.table';
 import { isSameValue } from './same-value';
@@ -14,6 +15,7 @@ export class FileSchemas {
   readonly #newSchemas = new Map<string, JsonValue>();
   readonly #conflicts: InputError[] = [];
   #characters = 0;
+  #growthBytes = 0;
 
   constructor(private readonly state: () => StateView) {}
 
@@ -28,6 +30,7 @@ export class FileSchemas {
           `The file has more than ${maxNewSchemaChars} characters of new schemas. Create them before importing.`,
         );
       this.#newSchemas.set(name, content);
+      this.#growthBytes += rowBytes(schemas, { name, content: text });
     } else if (!isSameValue(stored.content, text)) {
       const message = `differs from the existing schema with this name (version ${stored.version})`;
       this.#conflicts.push({ pointer: pointerOf(['schemas', name]), message });
@@ -36,6 +39,11 @@ export class FileSchemas {
 
   get newSchemas(): ReadonlyMap<string, JsonValue> {
     return this.#newSchemas;
+  }
+
+  /** The memory that the new schemas will take in the state. */
+  get growthBytes(): number {
+    return this.#growthBytes;
   }
 
   requireNoConflicts(): void {

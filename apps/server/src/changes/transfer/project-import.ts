@@ -20,12 +20,14 @@ import { lastVersionOf } from '../changesets/changeset.rules';
 import type { DryRunResponse } from '../changeset-api/changesets.service';
 import { linkedConfigsField } from '../changesets/linked-configs';
 import type { SimulatedItem } from '../changesets/dry-run-item';
+import type { ConfigName } from '../../common/config-name';
 import type { ContextRequest, RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { mapInSlices, TimeSlicer } from '../../common/time-slicer';
 import { projectRole } from '../../access/roles/roles.permissions';
+import { configGrowthBytes } from '../../content/configs/config-growth';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConfigHistory } from '../../content/configs/history/config-history';
 import { keepsPlainReferences } from '../../content/configs/plain-references';
@@ -92,7 +94,7 @@ export class ProjectImport {
       // A retry with the same Idempotency-Key gets the changesets that the first attempt wrote.
       const finishedChangesets = await this.series.findFinished(request.context);
       if (finishedChangesets) return { schemas: [], changesets: finishedChangesets };
-      const fileSchemas = await this.#parse(upload, request, fileConfigs);
+      const fileSchemas = await this.#parse(projectId, query, upload, request, fileConfigs);
       // Writing can take a long time and no longer needs the upload.
       await upload.remove();
       return await this.#run(projectId, query, fileConfigs, fileSchemas, request.context);
@@ -103,15 +105,25 @@ export class ProjectImport {
   }
 
   /** Adds the upload's configs to `fileConfigs`, and returns its schemas. */
-  async #parse(upload: ReceivedFile, { headers }: ContextRequest, fileConfigs: SpooledConfigs): Promise<FileSchemas> {
+  async #parse(
+    projectId: string,
+    { onConflict }: ImportQuery,
+    upload: ReceivedFile,
+    { headers }: ContextRequest,
+    fileConfigs: SpooledConfigs,
+  ): Promise<FileSchemas> {
     const schemas = new FileSchemas(() => this.consensus.state);
     const timeSlicer = new TimeSlicer();
+    const { budget } = this.consensus;
+    let addedBytes = 0;
     try {
       const parts = splitFile(upload.text(), headers['content-type'] ?? '');
       // The content is nested one level deep in its config entry.
       for await (const entry of parseEntries(parts, { maxDepth: this.settings.maxDepth, outerLevels: 1 })) {
         if (entry.kind === 'schema') schemas.add(entry.name, entry.content, this.checks.schemaText(entry.content));
-        else await fileConfigs.add(entry);
+        else addedBytes += this.#addedBytesOf({ projectId, key: entry.key }, await fileConfigs.add(entry), onConflict);
+        // Validation takes memory for each config, so it must not start on a file that exceeds the whole budget.
+        if (addedBytes > budget.maxBytes) budget.require(addedBytes);
         await timeSlicer.next();
       }
     } catch (error) {
@@ -120,6 +132,12 @@ export class ProjectImport {
     }
     await fileConfigs.flush();
     return schemas;
+  }
+
+  #addedBytesOf(config: ConfigName, content: string, onConflict: ImportQuery['onConflict']): number {
+    const { state } = this.consensus;
+    const isSkipped = onConflict === 'skip' && state.of(configs).get(config.projectId, config.key) !== undefined;
+    return isSkipped ? 0 : Math.max(0, configGrowthBytes(state, config, content));
   }
 
   async #run(
@@ -149,7 +167,8 @@ export class ProjectImport {
         return schema && this.#simulateWithMissingSchema(item, schema, intent, context);
       },
       findWarnings: () => plan.linkedConfigs.map((copy) => createWarning('import-incomplete', copy, copy.message)),
-      prepare: () => this.missingSchemas.create(missing, projectId, intent.note, context),
+      prepare: (reserved) => this.missingSchemas.create(missing, projectId, intent.note, reserved),
+      preparedBytes: fileSchemas.growthBytes,
     };
     const names = [...missingByName.keys()];
     const omitted = linkedConfigsField(plan.linkedConfigs);

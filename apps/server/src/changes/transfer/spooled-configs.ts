@@ -31,13 +31,16 @@ export class SpooledConfigs {
     return new SpooledConfigs(path, await open(path, 'wx+', 0o600));
   }
 
-  async add({ key, schema, content, hasTemplates, expectedVersion }: ConfigEntry): Promise<void> {
+  /** Returns the config's content as canonical JSON. */
+  async add({ key, schema, content, hasTemplates, expectedVersion }: ConfigEntry): Promise<string> {
+    const text = canonicalText(content);
     // JSON text contains no raw tabs, so a tab is a safe separator.
-    const line = `${JSON.stringify({ key, schema, hasTemplates, expectedVersion })}\t${canonicalText(content)}\n`;
+    const line = `${JSON.stringify({ key, schema, hasTemplates, expectedVersion })}\t${text}\n`;
     const length = Buffer.byteLength(line);
     if (this.#bufferedBytes + length > bufferBytes) await this.flush();
     if (length > bufferBytes) await this.file.appendFile(line);
     else this.#bufferedBytes += this.#writeBuffer.write(line, this.#bufferedBytes);
+    return text;
   }
 
   /** Call this before reading. */

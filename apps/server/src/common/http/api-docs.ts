@@ -29,6 +29,7 @@ export const bodyProblems: readonly ProblemCode[] = [
 export const contentProblems: readonly ProblemCode[] = [
   'content-invalid',
   'secrets-key-missing',
+  'state-too-large',
   'too-many-secrets',
   'validation-cut-off',
 ];

@@ -59,6 +59,8 @@ export interface RequestContext extends Caller {
   certifiedEmails?: readonly string[];
   /** Set on the routes that return warnings. */
   warningReport?: WarningReport;
+  /** Set if the memory budget must not refuse the command: its memory is already reserved, or it restores a state. */
+  readonly isExemptFromBudget?: boolean;
   /** The API key's project, on read routes. */
   apiKeyProjectId: string | null;
 }

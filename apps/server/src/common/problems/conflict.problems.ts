@@ -53,6 +53,13 @@ export const conflictProblems = {
       'Unlinking or unsharing would delete a copy that running instances follow. "warnings" has the risk. Stop ' +
       'using the copy first, or repeat the request with accept=deletes-followed-config or confirm=true.',
   },
+  'state-too-large': {
+    status: 409,
+    title: 'Memory budget exceeded',
+    explanation:
+      "Every node keeps all current values in memory, and this write would exceed the node's budget. Delete configs, " +
+      'or give all nodes more memory. Reads, deletions, undos, rotations and small edits still work.',
+  },
   'import-differs': {
     status: 409,
     title: 'Import conflicts with existing data',

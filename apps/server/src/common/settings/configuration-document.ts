@@ -55,6 +55,7 @@ const sections: Readonly<Record<string, readonly SettingName[]>> = {
     'maxSchemaBytes',
     'maxRequestBytes',
     'maxResponseBytes',
+    'maxStateBytes',
     'maxDepth',
     'requestTimeoutMs',
     'keepAliveMs',

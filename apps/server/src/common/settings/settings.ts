@@ -144,6 +144,14 @@ export const settingDefinitions = {
     description:
       'The maximum size of a page in a list response. A page that would be larger ends early and returns a cursor.',
   }),
+  maxStateBytes: optional({
+    name: 'MAX_STATE_BYTES',
+    ...size(1024 ** 2, 1024 ** 4, 'from 1MiB to 1024GiB'),
+    description:
+      'The memory budget for current configs, schemas and all other state. This node refuses writes that would exceed ' +
+      "it. If unset, it is a third of Node's heap limit beyond 128 MiB. A higher value can make the node run out of " +
+      'memory, so raise the heap limit instead.',
+  }),
   maxDepth: required({
     name: 'MAX_DEPTH',
     fallback: '100',

@@ -55,7 +55,7 @@ export class SchemasController {
   })
   @Writes(WrittenSchemaDto, {
     status: 201,
-    problems: ['name-taken', 'project-not-found', 'schema-id-taken', 'schema-invalid'],
+    problems: ['name-taken', 'project-not-found', 'schema-id-taken', 'schema-invalid', 'state-too-large'],
   })
   create(@Body() dto: CreateSchemaDto, @Ctx() context: RequestContext) {
     return this.schemas.create(dto, context);

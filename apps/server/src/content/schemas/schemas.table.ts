@@ -11,6 +11,7 @@ export const schemas = defineTable<SchemaEntity>()({
   key: ['id'],
   unique: { name: ['name'], schemaUri: ['schemaUri'] },
   isRestorable: true,
+  budgeted: { contentColumn: 'content' },
 });
 
 export const schemaReferences = defineTable<SchemaReferenceEntity>()({

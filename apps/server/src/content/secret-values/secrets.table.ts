@@ -14,6 +14,8 @@ export const secrets = defineTable<SecretEntity>()({
   originalColumns: ['projectId', 'name', 'version', 'sealed', ...stamps],
   key: ['projectId', 'name'],
   indexes: { byProject: ['projectId'] },
+  // Only a new secret counts, because a rotation must always pass.
+  budgeted: {},
 });
 
 export const secretProjectRef: ReferenceDefinition<SecretEntity, ProjectEntity> = {

@@ -63,7 +63,10 @@ export class SecretsController {
       'If the protection has `secrets`, a name that ever had a value needs `emergency` or a change request. ' +
       'Requires the `editor` role.',
   })
-  @Writes(SecretDto, { problems: [...rotationProblems, 'risky-change', 'cluster-upgrading'], takesIfMatch: false })
+  @Writes(SecretDto, {
+    problems: [...rotationProblems, 'risky-change', 'state-too-large', 'cluster-upgrading'],
+    takesIfMatch: false,
+  })
   put(
     @Param('projectId') projectId: string,
     @Param('name') name: string,

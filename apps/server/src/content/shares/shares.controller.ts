@@ -72,6 +72,7 @@ export class SharesController {
       'config-linked',
       'link-conflict',
       'source-less-protected',
+      'state-too-large',
       'approval-required',
       'rollout-running',
       'too-many-copies',

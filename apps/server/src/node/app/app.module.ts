@@ -78,7 +78,7 @@ const remainingModules = [
 @Module({})
 export class AppModule implements OnModuleDestroy {
   static async with({ settings, onFatal, log }: AppOptions): Promise<DynamicModule> {
-    const { consensus, nodeId, dataDir, heartbeatMs, electionMs } = settings;
+    const { consensus, nodeId, dataDir, heartbeatMs, electionMs, maxStateBytes } = settings;
     return {
       module: AppModule,
       imports: [
@@ -93,6 +93,7 @@ export class AppModule implements OnModuleDestroy {
           logDirectory: join(dataDir, 'log'),
           snapshotsDirectory: join(dataDir, 'snapshots'),
           timing: { heartbeatMs, electionMs },
+          maxStateBytes,
           onFatal,
           log,
         }),

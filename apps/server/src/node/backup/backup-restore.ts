@@ -63,6 +63,7 @@ export class BackupRestore {
           registry,
           keyring,
           peppers: this.settings.passwordPeppers ?? [],
+          budgetBytes: consensus.budget.maxBytes,
           withoutSecrets,
           appliedIndex,
           sharesDatabase,

@@ -59,7 +59,7 @@ export class BackupController {
       'system administrator.',
   })
   @AcceptsStream('application/gzip', RestoredDto, {
-    problems: ['cluster-not-empty', 'backup-invalid', 'backup-keys-missing'],
+    problems: ['cluster-not-empty', 'backup-invalid', 'backup-keys-missing', 'state-too-large'],
   })
   restore(@Query() query: RestoreQuery, @Req() request: Request, @Res({ passthrough: true }) response: Response) {
     return this.restorer.restore(request, response, query);

@@ -12,6 +12,8 @@ import { describeLogTimeLead } from '../../storage/consensus/log/log-time-lead';
 import type { NodeIdentity } from '../../storage/consensus/persister/meta';
 import { sharedOwner } from '../../storage/consensus/shared-database/shared-state';
 import { installSnapshot, InvalidSnapshotError } from '../../storage/consensus/snapshots/install-snapshot';
+import { reject } from '../../common/problems/rejected';
+import { formatMebibytes } from '../../storage/consensus/state-budget';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { ReplacementFiles } from '../../storage/consensus/succession/replacement-files';
 import type { BackupHeader } from './backup-format';
@@ -44,6 +46,8 @@ export interface RestoringNode {
   readonly registry: CommandRegistry;
   readonly keyring: Keyring;
   readonly peppers: readonly NamedSecret[];
+  /** The node's memory budget for its state. */
+  readonly budgetBytes: number;
   /** Whether to restore even if `keyring` cannot decrypt all values. */
   readonly withoutSecrets: boolean;
   /** The index that this process has applied. Requests that are waiting for an index must never see a lower one. */
@@ -64,6 +68,7 @@ export async function withBackup<Result>(
     registry,
     keyring,
     peppers,
+    budgetBytes,
     withoutSecrets,
     appliedIndex = 0,
     sharesDatabase = false,
@@ -83,6 +88,7 @@ export async function withBackup<Result>(
         `the backup requires cluster version ${clusterVersion}, ${supported}: restore it with a newer build`,
       );
     }
+    requireFitsInMemory(unpacked, budgetBytes);
     const keyWarning = await checkKeys(unpacked, keyring, withoutSecrets);
     const owner = sharesDatabase ? sharedOwner(clusterId) : initialLog.identity;
     // oxlint-disable-next-line react/rules-of-hooks -- `use` is the caller's callback, not a React hook.
@@ -95,6 +101,16 @@ export async function withBackup<Result>(
 /** Makes the new cluster stop the nodes of the backup's cluster, and of those that it replaced. Call it before `install`. */
 export function replaceClusterOf({ backup, newLog }: VerifiedBackup, files: ReplacementFiles): void {
   files.recordReplacedClusters(newLog.identity.clusterId, [backup.clusterId, ...(backup.replacedClusterIds ?? [])]);
+}
+
+/** A state can be somewhat over its budget, and a node that holds only one copy of it has room for twice the budget. */
+function requireFitsInMemory({ stateBytes }: UnpackedBackup, budgetBytes: number): void {
+  if (stateBytes <= 2 * budgetBytes) return;
+  reject(
+    'state-too-large',
+    `The backup needs ${formatMebibytes(stateBytes)} of memory, which is over twice this node's budget of ` +
+      `${formatMebibytes(budgetBytes)}. Nothing was restored. Give the node more memory (see MAX_STATE_BYTES).`,
+  );
 }
 
 function describeMissingPeppers(state: StateView, peppers: readonly NamedSecret[]): readonly string[] {

@@ -13,6 +13,8 @@ import type { SnapshotHeader, SnapshotRow } from '../../storage/consensus/snapsh
 import { currentFile } from '../../storage/consensus/snapshots/take-snapshot';
 import type { CommandRegistry } from '../../storage/consensus/command.registry';
 import type { EncryptedColumn } from '../../storage/consensus/encrypted-column';
+import { rowBytes } from '../../storage/consensus/state/row-size';
+import type { TableDefinition } from '../../storage/consensus/state/table-definition';
 import type { BackupFooter, BackupHeader } from './backup-format';
 import { tablesInBackup, InvalidBackupError } from './backup-format';
 
@@ -30,6 +32,8 @@ export interface UnpackedBackup {
   /** The header of the snapshot that is built from the backup. */
   readonly snapshot: SnapshotHeader;
   readonly rows: number;
+  /** The memory that its current rows take once they are loaded. */
+  readonly stateBytes: number;
   /** The rows that have an encrypted value, by column. */
   readonly encryptedRows: ReadonlyMap<EncryptedColumn, readonly object[]>;
 }
@@ -91,7 +95,7 @@ function toBackupError(error: unknown): unknown {
 
 /** Verifies a backup line by line, and converts it to the two files of a snapshot. */
 class Unpacker {
-  readonly #kinds: ReadonlyMap<string, TableKind>;
+  readonly #tables: ReadonlyMap<string, TableDefinition<object, string>>;
   readonly #encryptedRows: ReadonlyMap<EncryptedColumn, object[]>;
   readonly #hash = createHash('sha256');
   readonly #buffers: Record<TableKind, string> = { current: '', history: '' };
@@ -99,6 +103,7 @@ class Unpacker {
   #snapshot: SnapshotHeader | undefined;
   #footer: BackupFooter | undefined;
   #rows = 0;
+  #stateBytes = 0;
   #auditHead = firstAuditHead;
 
   constructor(
@@ -107,7 +112,7 @@ class Unpacker {
     private readonly clusterId: string,
     private readonly minIndex: number,
   ) {
-    this.#kinds = new Map(tablesInBackup(tables).map(({ name, kind }) => [name, kind]));
+    this.#tables = new Map(tablesInBackup(tables).map((table) => [table.name, table]));
     this.#encryptedRows = new Map(encryptedColumns.map((column) => [column, []]));
   }
 
@@ -134,7 +139,7 @@ class Unpacker {
     }
     await this.#flush('current', 0);
     await this.#flush('history', 0);
-    return { backup, snapshot, rows: footer.rows, encryptedRows: this.#encryptedRows };
+    return { backup, snapshot, rows: footer.rows, stateBytes: this.#stateBytes, encryptedRows: this.#encryptedRows };
   }
 
   #readHeader(header: BackupHeader): void {
@@ -150,9 +155,12 @@ class Unpacker {
   }
 
   async #readRow({ table, row }: SnapshotRow, line: string): Promise<void> {
-    const kind = this.#kinds.get(table);
-    if (!kind) throw new InvalidBackupError(`the backup contains table ${table}, which is unknown to this release`);
+    const definition = this.#tables.get(table);
+    if (!definition)
+      throw new InvalidBackupError(`the backup contains table ${table}, which is unknown to this release`);
+    const { kind } = definition;
     this.#rows += 1;
+    if (kind === 'current') this.#stateBytes += rowBytes(definition, row);
     if (table === 'audit_records') this.#verifyAuditRecord(row as AuditRecordEntity);
     for (const [column, rows] of this.#encryptedRows)
       if (column.tables.includes(table) && column.ciphertextOf(row)) rows.push(row);

@@ -52,7 +52,14 @@ export class CopyDeletionsController {
   @ApiDeletionPreview()
   @Writes(null, {
     status: 204,
-    problems: [...problems, 'too-many-emergencies', 'link-conflict', 'too-many-secrets', 'secrets-key-missing'],
+    problems: [
+      ...problems,
+      'too-many-emergencies',
+      'link-conflict',
+      'too-many-secrets',
+      'secrets-key-missing',
+      'state-too-large',
+    ],
   })
   unlink(
     @Param('projectId') projectId: string,

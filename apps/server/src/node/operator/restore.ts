@@ -12,6 +12,7 @@ import { prepareDataDirectory } from '../../common/data-directory';
 import { containsNode, requireUsableForNode } from '../../common/node-directory';
 import type { Settings } from '../../common/settings/settings';
 import { beginRestore, removeRestoreMarker } from '../../common/unfinished-restore';
+import { stateBudgetOf } from '../../storage/consensus/state-budget';
 import { Keyring } from '../../storage/encryption/keyring';
 import { createRegistry } from '../app/features';
 import type { RestoredDto } from '../backup/backup.dto';
@@ -43,7 +44,8 @@ async function restoreFrom(
     const spool = join(dataDir, 'spool');
     const keyring = new Keyring(settings);
     const peppers = settings.passwordPeppers ?? [];
-    const restoringNode = { spool, nodeId, registry, keyring, peppers, withoutSecrets };
+    const budgetBytes = stateBudgetOf(settings.maxStateBytes);
+    const restoringNode = { spool, nodeId, registry, keyring, peppers, budgetBytes, withoutSecrets };
     await withBackup(createReadStream(file), restoringNode, async (verifiedBackup) => {
       const { machine } = await node.state();
       requireEmptyCluster(machine.state, node.membersOf(machine).length);

@@ -6,6 +6,7 @@ import { callOutcomes } from '../../common/resilience/circuit';
 import { Circuits } from '../../common/resilience/circuits';
 import { Certificates } from '../../common/tls/certificates';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { Mirror } from '../../delivery/mirror/mirror';
 import { Watchers } from '../../delivery/read/watch/watchers';
@@ -29,7 +30,9 @@ export class StateMetrics {
     mirror: Mirror,
     workers: ReadWorkers,
     watchers: Watchers,
+    consensus: ConsensusService,
   ) {
+    this.#registerMemory(consensus);
     this.#registerLog();
     this.#registerPersister();
     this.#registerPeers(network, comparison);
@@ -43,6 +46,19 @@ export class StateMetrics {
       'expiries_failing',
       'Temporary changes whose expiry cannot restore a value. The same on every node.',
       () => countFailedExpiries(node.machine.state),
+    );
+  }
+
+  #registerMemory({ budget }: ConsensusService): void {
+    this.#gaugeAfterStart(
+      'state_bytes',
+      'Estimated memory of the current configs and all other state. The same on every node.',
+      () => this.node.machine.state.bytes,
+    );
+    this.#gaugeAfterStart(
+      'state_budget_bytes',
+      'The size of the state beyond which this node refuses writes that grow it.',
+      () => budget.maxBytes,
     );
   }
 

@@ -87,6 +87,8 @@ export interface CommandDefinition<Payload extends object = object, Result exten
    * change after the command is released.
    */
   admit?(state: StateView, payload: Payload): void;
+  /** Whether the memory budget lets the command pass although it adds data, as an undo or a rotation may. */
+  isExemptFromBudget?(payload: Payload): boolean;
   /**
    * Must be deterministic: load, check, write, return. Rejects for an expected failure; any other exception halts the
    * node.

@@ -13,6 +13,8 @@ export interface ConsensusOptions {
   readonly logDirectory: string;
   /** Where snapshots are stored during a transfer. If unset, this node neither sends nor receives snapshots. */
   readonly snapshotsDirectory?: string;
+  /** The memory budget of the state. By default, it is derived from the heap limit. */
+  readonly maxStateBytes?: number | null;
   /** Exits the process, because the state or the disk can no longer be trusted. */
   readonly onFatal: (error: Error) => void;
   /** The leader's heartbeat interval and the election timeout. */

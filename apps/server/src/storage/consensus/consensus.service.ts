@@ -1,6 +1,6 @@
 import { LogError, allocateProposal } from '@config-guardian/raft-node';
 import type { LogStatus } from '@config-guardian/raft-node';
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import type { Caller } from '../../common/caller';
@@ -11,13 +11,18 @@ import { inSpan, tracing } from '../../common/tracing';
 import { selectCommandVersion } from './command';
 import type { CommandDefinition, CommandResult, Permission, PermissionSubject } from './command';
 import { belowFloorReason, ConsensusNode } from './consensus-node';
+import { CONSENSUS_OPTIONS } from './consensus.options';
+import type { ConsensusOptions } from './consensus.options';
 import { serializeEnvelope } from './envelope';
 import type { Envelope } from './envelope';
 import { observeBarrier } from './observation/observed-barrier';
 import type { StoredOutcome, Outcome } from './outcome-window';
 import { requireStorable } from './persister/storable';
+import { StateBudget, stateBudgetOf } from './state-budget';
 import type { AppliedEntry } from './state-machine';
+import { budgetedGrowth } from './state/row-size';
 import type { StateView } from './state/state';
+import type { RowChange } from './state/transaction';
 
 /** The outcome of an applied command. */
 export interface Executed<Result> {
@@ -30,7 +35,14 @@ export interface Executed<Result> {
 /** The consensus API for features: read the state, wait for read barriers, and execute commands. */
 @Injectable()
 export class ConsensusService {
-  constructor(private readonly node: ConsensusNode) {}
+  readonly budget: StateBudget;
+
+  constructor(
+    private readonly node: ConsensusNode,
+    @Inject(CONSENSUS_OPTIONS) options: Pick<ConsensusOptions, 'maxStateBytes'> = {},
+  ) {
+    this.budget = new StateBudget(stateBudgetOf(options.maxStateBytes ?? null), () => node.machine.state.bytes);
+  }
 
   /** The current rows. For a consistent read, await `barrier` first and then read synchronously. */
   get state(): StateView {
@@ -202,9 +214,12 @@ export class ConsensusService {
       fingerprint,
       birthIndex: this.appliedIndex,
     };
+    const isBudgeted = !context.isExemptFromBudget && !command.isExemptFromBudget?.(payload);
     try {
       return await inSpan('propose', { 'config_guardian.command': envelope.type }, () =>
-        this.#propose<Result>({ ...envelope, trace: tracing()?.traceparent() ?? trace }, context.deadline),
+        this.#propose<Result>({ ...envelope, trace: tracing()?.traceparent() ?? trace }, context.deadline, {
+          isBudgeted,
+        }),
       );
     } catch (error) {
       // Another node may have proposed the same request with a different kind of fingerprint.
@@ -232,7 +247,7 @@ export class ConsensusService {
       fingerprint: id,
       birthIndex: this.appliedIndex,
     };
-    return this.#propose<Result>(envelope, Deadline.after(systemTimeoutMs));
+    return this.#propose<Result>(envelope, Deadline.after(systemTimeoutMs), { isBudgeted: false });
   }
 
   /** Leader tasks and requests already wait for the floor. This also stops timers and requests from peers. */
@@ -241,7 +256,11 @@ export class ConsensusService {
       reject('not-ready', { detail: belowFloorReason, retryAfterSeconds: 1 });
   }
 
-  async #propose<Result extends CommandResult>(envelope: Envelope, deadline: Deadline): Promise<Executed<Result>> {
+  async #propose<Result extends CommandResult>(
+    envelope: Envelope,
+    deadline: Deadline,
+    { isBudgeted }: { readonly isBudgeted: boolean },
+  ): Promise<Executed<Result>> {
     if (deadline.isExpired) reject('timeout');
     if (this.node.persister.isBlocked) {
       const detail = "This node's database is unavailable, and its write buffer is full.";
@@ -249,9 +268,11 @@ export class ConsensusService {
     }
     requireStorable(envelope);
     // An exception in `apply` would halt every node. With a dry run first, it fails only this request.
-    const unstorableReason = this.node.persister.findUnstorable(this.node.machine.dryRun(envelope, this.now).changes);
+    const { changes } = this.node.machine.dryRun(envelope, this.now);
+    const unstorableReason = this.node.persister.findUnstorable(changes);
     if (unstorableReason !== undefined)
       throw new Error(`the command would write a value that the database cannot store: ${unstorableReason}`);
+    using _reservation = this.budget.reserve(isBudgeted ? growthOf(changes) : 0);
     const encoded = encode(envelope);
     deadline.markProposed();
     const data = encoded instanceof Uint8Array ? encoded : await encoded;
@@ -285,6 +306,9 @@ export class ConsensusService {
 const systemTimeoutMs = 10_000;
 /** A command of at least this length is encoded in one event loop turn and proposed in another. */
 const largeCommandChars = 512 * 1024;
+
+const growthOf = (changes: readonly RowChange[]): number =>
+  changes.reduce((sum, { table, before, after }) => sum + budgetedGrowth(table, before, after), 0);
 
 function encode(envelope: Envelope): Uint8Array | Promise<Uint8Array> {
   const text = serializeEnvelope(envelope);

@@ -68,7 +68,7 @@ export async function validateParts(
   project: Project,
   parts: readonly Part[],
   options: ChangeOptions,
-  dryRun: (part: Part) => Promise<Changeset>,
+  dryRun: (part: Part, earlierGrowthBytes: number) => Promise<Changeset>,
 ): Promise<Changeset['items']> {
   const requestAdvice = `To open change requests, list up to ${limits.items} keys for each: cg apply DIR KEY... --request`;
   if (opensChangeRequest(options))
@@ -78,9 +78,12 @@ export async function validateParts(
     ]);
   const previews: Changeset['items'][number][] = [];
   const failures: CommandError[] = [];
+  let growthBytes = 0;
   for (const part of parts) {
     try {
-      previews.push(...(await dryRun(part)).items);
+      const preview = await dryRun(part, growthBytes);
+      previews.push(...preview.items);
+      growthBytes = preview.growthBytes ?? 0;
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       failures.push(error);

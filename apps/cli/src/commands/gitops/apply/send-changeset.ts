@@ -20,6 +20,8 @@ import type { SchemasFile } from '../directory/schemas-file';
 /** The response to a changeset. Only the items of a dry run have `errors`. */
 export interface Changeset {
   readonly items: readonly ChangesetResultItem[];
+  /** Set in the dry run of a part: the memory that it needs together with the earlier parts. */
+  readonly growthBytes?: number;
 }
 
 type ChangesetResultItem = ApiSchemas['ChangesetItemDto'] &

@@ -61,6 +61,8 @@ export const applyChangesetV1 = defineCommand<ApplyChangeset, AppliedChangeset>(
     // Undoing a temporary change, as its expiry does, must always be possible.
     else if (!isTemporary(undo.changesetId)) enforceComparisonLimit(state, items, 'undo');
   },
+  isExemptFromBudget: ({ undo, items }) =>
+    undo !== undefined || items.every(({ operation }) => operation === 'rollback'),
   apply: (state, payload, context) => applyAll(state, payload, context, applyItem),
   /** The record has no project ID, because members of one project must not learn about the others. */
   audit: ({ changesetId: id, title, note, reverts, items }, result) => {
@@ -124,6 +126,7 @@ export const restoreLastGood = defineCommand<ApplyChangeset, AppliedChangeset>({
   version: 7,
   since: restoringLastGood.since,
   admit: (state, { items }) => enforceComparisonLimit(state, items, 'undo'),
+  isExemptFromBudget: () => true,
   audit(payload, result) {
     const record = applyChangeset.audit(payload, result);
     return { ...record, summary: `restore the last good values without stages: ${record.summary}` };

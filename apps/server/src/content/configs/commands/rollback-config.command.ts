@@ -32,6 +32,7 @@ export const rollbackConfig = defineCommand<RollbackConfig, ConfigSummary>({
     enforceComparisonLimit(state, [payload]);
     enforceServedSize(state, [payload]);
   },
+  isExemptFromBudget: () => true,
   apply(state, payload, context) {
     const { projectId, key, targetVersion, schemaId } = payload;
     const before = requireConfig(state, projectId, key);

@@ -35,6 +35,7 @@ export const updateConfig = defineCommand<UpdateConfig, ConfigSummary>({
     enforceComparisonLimit(state, [payload]);
     enforceServedSize(state, [payload]);
   },
+  isExemptFromBudget: ({ targetVersion }) => targetVersion !== undefined,
   apply(state, payload, context: AuthorizedContext) {
     const { projectId, key, schemaId, namesSchema } = payload;
     const before = requireConfig(state, projectId, key);

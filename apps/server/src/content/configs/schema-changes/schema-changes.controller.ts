@@ -47,6 +47,7 @@ export class SchemaChangesController {
       'schema-in-use',
       'schema-breaks-configs',
       'schema-invalid',
+      'state-too-large',
       'validation-cut-off',
     ],
   })

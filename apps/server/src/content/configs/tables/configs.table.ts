@@ -16,6 +16,7 @@ export const configs = defineTable<ConfigEntity>()({
   originalColumns: ['projectId', 'key', 'schemaId', 'schemaVersion', 'version', 'content', ...stamps],
   key: ['projectId', 'key'],
   indexes: { byProject: ['projectId'], bySchema: ['schemaId'] },
+  budgeted: { contentColumn: 'content' },
 });
 
 export const configTombstones = defineTable<ConfigTombstoneEntity>()({

@@ -18,6 +18,8 @@ export const setDelegation = defineCommand<SetDelegation, Delegation>({
   ...delegationSupport,
   requires: projectRole('admin'),
   allowsApiTokens: 'manage',
+  // It can add one small schema, once for the whole cluster.
+  isExemptFromBudget: () => true,
   apply(state, payload, context) {
     const { projectId } = payload;
     const current = delegationOf(state, projectId);

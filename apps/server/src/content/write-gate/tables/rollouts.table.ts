@@ -38,6 +38,7 @@ export const candidates = defineTable<CandidateEntity>()({
   originalColumns: ['projectId', 'key', 'requestId', 'schemaId', 'content', 'secrets', 'item', 'modIndex'],
   key: ['projectId', 'key'],
   indexes: { byProject: ['projectId'], byRequest: ['requestId'] },
+  budgeted: { contentColumn: 'content' },
 });
 
 export const safeguards = defineTable<SafeguardsEntity>()({

@@ -26,6 +26,7 @@ import { RolloutsService } from './rollouts.service';
 const controlProblems: readonly ProblemCode[] = ['rollout-not-found', 'rollout-not-ready'];
 const startProblems: readonly ProblemCode[] = [
   ...writePolicyProblems,
+  'state-too-large',
   ...(['request-not-found', 'request-changed', 'request-closed', 'request-not-ready'] as const),
   ...(['rollout-not-ready', 'no-participants', 'version-conflict', 'config-not-found', 'schema-not-found'] as const),
   ...(['content-invalid', 'validation-cut-off', 'secrets-key-missing', 'too-many-secrets'] as const),

@@ -229,7 +229,8 @@ export class RolloutsService implements OnModuleInit {
       );
       return { ...payload, apps };
     };
-    await validateAndPropose(this.consensus, startRollout, prepare, context);
+    const commandContext = changeset.isRollback ? { ...context, isExemptFromBudget: true } : context;
+    await validateAndPropose(this.consensus, startRollout, prepare, commandContext);
   }
 
   /** Returns no apps if the change is to be published without stages. */

@@ -49,6 +49,7 @@ export const startRotation = defineCommand<StartRotation, RolloutResult>({
   since: extendedProtection.since,
   requires: anyUser,
   allowsApiTokens: true,
+  isExemptFromBudget: () => true,
   apply(state, { requestId, isDue, checkedIndex, apps }, context) {
     const { changeRequest, pending } = requirePublishableRotation(state, context, requestId);
     const { projectId, name } = pending;

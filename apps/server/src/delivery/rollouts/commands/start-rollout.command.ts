@@ -4,6 +4,7 @@ import { changeRequests } from '../../../content/write-gate/tables/change-reques
 import { requireSafeguards } from '../../../changes/change-requests/rules/staged-request.rules';
 import type { ApplyChangeset } from '../../../changes/changesets/changeset-payload';
 import { requireExpectedVersion } from '../../../changes/changesets/changeset.rules';
+import { applyChangeset } from '../../../changes/changesets/commands/apply-changeset.command';
 import { tryEach } from '../../../changes/changesets/item-errors';
 import { isDueSchedule, requirePublishable } from '../../../changes/changesets/publication.rules';
 import { reject } from '../../../common/problems/rejected';
@@ -61,6 +62,7 @@ export const startRollout = defineCommand<StartRollout, RolloutResult>({
   ...stagedRollouts,
   requires: anyUser,
   allowsApiTokens: true,
+  isExemptFromBudget: (changeset) => applyChangeset.isExemptFromBudget?.(changeset) ?? false,
   apply(state, { apps, ...changeset }, context) {
     const { index } = context;
     const changeRequest = requirePublishable(state, changeset, context);

@@ -2,6 +2,7 @@ import { newestClusterVersion, release } from '../../../common/release';
 import { HiddenRows } from './hidden-rows';
 import { RowHash } from './row-hash';
 import { shapeRow } from './row-shape';
+import { rowBytes } from './row-size';
 import { VisibleRows } from './visible-rows';
 import type { KeyRange } from './table';
 import { Table } from './table';
@@ -23,6 +24,7 @@ export interface StateView {
 /** The current rows of every registered table, and their running hash. Changed only through a `Transaction`. */
 export class State implements StateView {
   readonly hash = new RowHash();
+  #bytes = 0;
   #clusterVersion = 1;
   readonly #tables = new Map<string, Table>();
   readonly #referencesFrom = new Map<string, readonly ReferenceDefinition[]>();
@@ -48,6 +50,11 @@ export class State implements StateView {
       this.#unfilteredViews.set(name, unfiltered);
       this.#views.set(name, new VisibleRows(unfiltered, name, hidden));
     }
+  }
+
+  /** The estimated memory of all rows, including soft-deleted ones. `apply` must never depend on it. */
+  get bytes(): number {
+    return this.#bytes;
   }
 
   get clusterVersion(): number {
@@ -92,7 +99,13 @@ export class State implements StateView {
   load(name: string, row: VersionedRow): void {
     const table = this.table(name);
     const loaded = shapeRow(table.definition, row);
-    this.hash.change(table.definition, table.set(loaded), loaded);
+    this.recordChange(table.definition, table.set(loaded), loaded);
+  }
+
+  /** Updates the hash and the size for a change that is final. */
+  recordChange(table: TableDefinition<object, string>, before: object | undefined, after: object | undefined): void {
+    this.hash.change(table, before, after);
+    this.#bytes += rowBytes(table, after) - rowBytes(table, before);
   }
 }
 

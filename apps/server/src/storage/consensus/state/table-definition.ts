@@ -31,6 +31,11 @@ export interface TableDefinition<Row extends object = object, Indexes extends st
   /** The table supports soft deletion, so its rows may be listed in `deletions`. */
   readonly isRestorable?: true;
   /**
+   * Set for the tables that hold users' data, whose growth the memory budget can refuse (see `budgetedGrowth`). The
+   * others only count toward the state's size, so a command that writes none of these always passes.
+   */
+  readonly budgeted?: { readonly contentColumn?: string };
+  /**
    * For a history table whose rows order the removal of values from older history rows. The statement runs in the
    * transaction that inserts the row, whether the row comes from the log or from a snapshot. It must be idempotent, and
    * must not read current tables, which may be ahead of the row.
@@ -72,6 +77,7 @@ export function defineTable<Row extends VersionedRow>() {
     cachedIndexes?: readonly NoInfer<Indexes>[];
     isHashed?: boolean;
     isRestorable?: true;
+    budgeted?: { readonly contentColumn?: keyof Row & string };
   }): TableDefinition<Row, Indexes> => ({
     kind: 'current',
     unique: {},

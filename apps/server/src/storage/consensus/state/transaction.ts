@@ -197,10 +197,10 @@ export class Transaction implements WritableState {
     this.#events.push(event);
   }
 
-  /** Adds the changes to the state hash. Each row is hashed once, no matter how often the command wrote it. */
+  /** Adds the changes to the state's hash and size. Each row is hashed once, no matter how often the command wrote it. */
   commit(): void {
     for (const { table, before, after } of this.changes) {
-      if (table.kind === 'current') this.state.hash.change(table, before, after);
+      if (table.kind === 'current') this.state.recordChange(table, before, after);
     }
     this.#undoLog.length = 0;
   }

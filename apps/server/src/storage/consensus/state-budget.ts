@@ -1,0 +1,68 @@
+import { getHeapStatistics } from 'node:v8';
+import { reject } from '../../common/problems/rejected';
+
+const mebibyte = 1024 ** 2;
+/** The heap that a node needs with an empty state. */
+const baseHeapBytes = 128 * mebibyte;
+/** A node holds two states while it installs a snapshot, and requests and caches need about as much as a third. */
+const heapBytesPerStateByte = 3;
+const minDefaultBytes = 16 * mebibyte;
+/** Smaller edits always pass, so that a full node still lets users turn off a feature. A new row is always larger. */
+const maxSmallEditBytes = 256;
+
+/** Returns MAX_STATE_BYTES, or else the budget that suits the heap limit of this process. */
+export function stateBudgetOf(
+  maxStateBytes: number | null,
+  heapLimitBytes = getHeapStatistics().heap_size_limit,
+): number {
+  const defaultBytes = Math.floor((heapLimitBytes - baseHeapBytes) / heapBytesPerStateByte);
+  return maxStateBytes ?? Math.max(minDefaultBytes, defaultBytes);
+}
+
+export const formatMebibytes = (bytes: number): string => `${(bytes / mebibyte).toFixed(1)} MiB`;
+
+/** Memory that is set aside for a write until the write has been applied or has failed. */
+export interface Reservation extends Disposable {
+  /** Gives back the part that has since become part of the state. */
+  release(bytes: number): void;
+}
+
+/**
+ * Keeps writes from growing the state beyond this node's memory. Only the proposer asks it, never `apply`, so nodes with
+ * different budgets stay identical, and a state that exceeds the budget is still loaded and served.
+ */
+export class StateBudget {
+  #reservedBytes = 0;
+
+  constructor(
+    readonly maxBytes: number,
+    private readonly getStateBytes: () => number,
+  ) {}
+
+  /** Rejects with `state-too-large` unless the state can grow by this much, in addition to the writes in progress. */
+  require(growthBytes: number): void {
+    const usedBytes = this.getStateBytes() + this.#reservedBytes;
+    if (growthBytes <= maxSmallEditBytes || usedBytes + growthBytes <= this.maxBytes) return;
+    const growth = growthBytes < mebibyte ? `${Math.ceil(growthBytes / 1024)} KiB` : formatMebibytes(growthBytes);
+    reject(
+      'state-too-large',
+      `This write needs at least ${growth} of memory, but the node has already used ${formatMebibytes(usedBytes)} of ` +
+        `its budget of ${formatMebibytes(this.maxBytes)}. Delete configs that you no longer need, or ask an operator ` +
+        'to give all nodes more memory (see MAX_STATE_BYTES).',
+    );
+  }
+
+  /** Like `require`, but keeps concurrent writes from counting on the same memory. */
+  reserve(growthBytes: number): Reservation {
+    this.require(growthBytes);
+    let heldBytes = Math.max(0, growthBytes);
+    this.#reservedBytes += heldBytes;
+    const release = (bytes: number): void => {
+      // A negative amount takes memory that the write has freed, and will need again.
+      const releasedBytes = Math.min(bytes, heldBytes);
+      heldBytes -= releasedBytes;
+      this.#reservedBytes -= releasedBytes;
+    };
+    return { release, [Symbol.dispose]: () => release(heldBytes) };
+  }
+}
