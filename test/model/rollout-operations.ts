@@ -81,7 +81,7 @@ export const rolloutOperations: Readonly<Record<string, Operation>> = {
       const by = requiresStages ? 'ann' : choose(scenario, ['ann', 'root', 'root', 'root'] as const);
       return scenario.perform(
         `${requiresStages ? 'require' : 'stop requiring'} stages in ${project.name}`,
-        [by, 'PUT', `${scenario.pathOf(project)}/safeguards`, requiresStages ? { stages } : {}],
+        [by, 'PUT', `${scenario.pathOf(project)}/safeguards`, { stages: requiresStages ? stages : null }],
         () => {
           if (!requiresStages && by !== 'root') refuse('only a system administrator weakens safeguards');
           configure(model, project, { requiresStages, safeguardedAt: model.now });

@@ -98,6 +98,11 @@ const blockedByState: readonly Case[] = [
     await shop.asAdmin('delete', shop.projectPath(`/shares/${shop.key}/${id}?confirm=true`)).expect(204);
     return response;
   }),
+  conflict('lowering the approvals with tightenOnly', 'would-weaken', async (shop) => {
+    const path = `/v1/projects/${(await shop.world.aProject()).id}/protection`;
+    await shop.asAdmin('put', path, { approvals: 2 }).expect(200);
+    return shop.asAdmin('put', path, { approvals: 1, tightenOnly: true });
+  }),
   conflict('deleting a schema in use', 'schema-in-use', (shop) =>
     shop.asAdmin('delete', `/v1/schemas/${shop.schema.id}`),
   ),

@@ -223,7 +223,7 @@ describe('a protected secret', () => {
       .send({ key: 'spare', schemaId, content: { $secret: 'db-spare' }, emergency: 'Now' })
       .expect(201);
     expectProblem(await requests.decide(id, 'publish', editor), 409, 'stages-required');
-    await rollouts.setSafeguards({}).expect(200);
+    await rollouts.setSafeguards({ stages: null }).expect(200);
     expectProblem(await requests.decide(id, 'publish', editor), 422, 'content-invalid');
     expectProblem(await rotate(), 422, 'content-invalid');
   });

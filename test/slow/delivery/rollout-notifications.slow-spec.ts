@@ -155,7 +155,7 @@ describe('webhooks', () => {
     await rollouts.start(id);
     await rollouts.control(id, 'finish').expect(200);
     await rollouts.setSafeguards({ stages: longStages, sizeGuard: true }).expect(200);
-    await rollouts.setSafeguards({ requireWork: true }).expect(200);
+    await rollouts.setSafeguards({ stages: null, sizeGuard: false, requireWork: true }).expect(200);
     const untried: readonly { message: string }[] = (await rollouts.get(id)).untried;
     const rollout = `the rollout “Edit” in ${shop.name}`;
     const reason = `shop/${holder?.identity.instance} rejected the change: ' *bad* &lt;!channel&gt; @\u200Bhere [fix]\u200B(x)`;

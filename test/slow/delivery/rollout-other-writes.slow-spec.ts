@@ -134,7 +134,8 @@ describe('safeguards', () => {
       expectProblem(await rollouts.setSafeguards({ ...strict, ...weaker }, admin), 403, 'forbidden');
     await requests.protect(shop).expect(200);
     expect((await world.asAdmin('get', `/v1/projects/${shop.id}/safeguards`)).body).toMatchObject(strict);
-    expect((await rollouts.setSafeguards({}).expect(200)).body).toMatchObject({ stages: null, sizeGuard: false });
+    const off = { stages: null, sizeGuard: false, checks: [] };
+    expect((await rollouts.setSafeguards(off).expect(200)).body).toMatchObject(off);
   });
 
   it('refuse to empty or double a list without confirmation, but allow its undo', async () => {

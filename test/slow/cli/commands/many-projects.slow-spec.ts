@@ -59,6 +59,67 @@ it('previews the differences, and changes linked projects in the order that they
   });
 });
 
+describe('a stricter project', () => {
+  const stages = [{ percent: 100, seconds: 3_600 }];
+  const checks = [{ name: 'up', query: 'up', min: 1 }];
+  const settingsOf = async ({ id }: Pick<TestProject, 'id'>, kind: string): Promise<object> =>
+    (await world.asAdmin('get', `/v1/projects/${id}/${kind}`).expect(200)).body;
+  const put = ({ id }: Pick<TestProject, 'id'>, kind: string, body: object) =>
+    world.asAdmin('put', `/v1/projects/${id}/${kind}`).send(body);
+
+  it.each([
+    ['protection', { approvals: 3 }, ['protect', '--approvals', '2']],
+    ['protection', { approvals: 1, undoHours: 0 }, ['protect', '--undo-hours', '4']],
+    ['protection', { approvals: 1, emergency: 'nobody' }, ['protect', '--emergency', 'admin']],
+    ['protection', { approvals: 1, approvers: ['group:sre'] }, ['protect', '--approvers', 'group:sre,group:dev']],
+    ['protection', { approvals: 1, secrets: true }, ['protect', '--approvals', '2', '--no-secrets']],
+    ['safeguards', { stages }, ['safeguards', '--stages', '100%/1m']],
+    ['safeguards', { checks }, ['safeguards', '--check', 'up: up >= 0']],
+    ['safeguards', { sizeGuard: true }, ['safeguards', '--require-work', '--no-size-guard']],
+    ['safeguards', { requireWork: true }, ['safeguards', '--size-guard', '--no-require-work']],
+  ])('keeps its %s %j under a pattern: cg %j', async (kind, strict, command) => {
+    await put(owner, kind, strict).expect(200);
+    const before = await settingsOf(owner, kind);
+    const args = [...command, pattern, '--yes'];
+    expect(await shell.cg(...args)).toMatchObject({
+      code: 1,
+      out: 'Changed 1 project.\n',
+      err: like(/Skipped, because it would weaken.*\n {2}in .*-owner\n[^]*To weaken .*-owner, add --weaken/),
+    });
+    expect(await settingsOf(owner, kind)).toEqual(before);
+    expect(await shell.cg(...args, '--weaken')).toMatchObject({ code: 0, out: 'Changed 1 project.\n' });
+  });
+
+  it('keeps its settings under --all-environments, unless the command only turns settings off', async () => {
+    const creation = world.asAdmin('post', `/v1/projects/${owner.id}/environments`).send({ name: 'production' });
+    const production: TestProject = (await creation.expect(201)).body;
+    await put(production, 'protection', { approvals: 3 }).expect(200);
+    await put(production, 'safeguards', { stages }).expect(200);
+    const inAll = (...args: readonly string[]) => shell.cg(...args, owner.name, '--all-environments');
+    const refusal = { code: 2, err: like(/Could not change production: .*stricter than requested/) };
+    expect(await inAll('protect', '--approvals', '2')).toMatchObject(refusal);
+    expect(await inAll('safeguards', '--stages', '100%/1m')).toMatchObject(refusal);
+    expect(await settingsOf(owner, 'protection')).toMatchObject({ approvals: 2 });
+    expect(await settingsOf(production, 'safeguards')).toMatchObject({ stages });
+    expect(await inAll('protect', '--no-secrets')).toMatchObject({ code: 0 });
+    expect(await inAll('safeguards', '--no-stages')).toMatchObject({ code: 0 });
+    expect(await settingsOf(production, 'protection')).toEqual({ approvals: 3, undoHours: 24, emergency: 'admin' });
+  });
+
+  it('keeps the settings that a request omits, and all of them in a dry run', async () => {
+    const protection = { approvals: 1, undoHours: 0, emergency: 'nobody', secrets: true, approvers: ['group:sre'] };
+    const safeguards = { stages, checks, sizeGuard: true };
+    await put(owner, 'protection', protection).expect(200);
+    await put(owner, 'safeguards', safeguards).expect(200);
+    await put(owner, 'protection', { approvals: 2 }).expect(200);
+    await put(owner, 'safeguards', { requireWork: true }).expect(200);
+    await put(owner, 'protection', { approvals: 1, dryRun: true }).expect(200, protection);
+    await put(owner, 'safeguards', { stages: null, dryRun: true }).expect(200);
+    expect(await settingsOf(owner, 'protection')).toEqual({ ...protection, approvals: 2 });
+    expect(await settingsOf(owner, 'safeguards')).toMatchObject({ ...safeguards, requireWork: true });
+  });
+});
+
 it('names the productions that a pattern misses because of their names', async () => {
   for (const name of ['production', 'prod-eu', 'staging']) await shell.cg('env', 'create', name, '-p', owner.name);
   const protect = async (environment: string) => (await shell.cg('protect', `${pattern}/${environment}`, '--yes')).err;

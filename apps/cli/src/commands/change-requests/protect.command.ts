@@ -17,14 +17,16 @@ import {
 import type { Project } from '../../api/find-project';
 import { findProject } from '../../api/find-project';
 import { findByPattern } from '../../api/project-pattern';
-import type { SettingsKind } from '../shared/many-projects';
+import type { SettingsKind, WriteMode } from '../shared/many-projects';
 import {
   changeSettings,
   confirmPatternOption,
   listOption,
   listSettings,
+  modeForMany,
   projectOrPatternHelp,
   requireProjectName,
+  weakenOption,
 } from '../shared/many-projects';
 import { warnIfProjectLacksApprovers, nameApprovers } from './approvers';
 import { warnAboutBlockedRequests } from './remaining-requests';
@@ -43,6 +45,7 @@ interface Options {
   readonly baseOnly?: true;
   readonly list?: true;
   readonly yes?: true;
+  readonly weaken?: true;
 }
 
 const parseHours = (text: string): number => (text === '0' ? 0 : parsePositiveInteger(text));
@@ -95,6 +98,7 @@ export const protectCommand = (): Command =>
     .addOption(baseOnlyOption())
     .addOption(listOption().conflicts(['approvals', 'undoHours', 'emergency', 'secrets', 'approvers', 'lift']))
     .addOption(confirmPatternOption())
+    .addOption(weakenOption())
     .addHelpText(
       'after',
       '\nOmitted settings keep their values. Only system administrators can remove or weaken protection.',
@@ -102,19 +106,20 @@ export const protectCommand = (): Command =>
     .action(
       withContext(async (context, name: string | undefined, options: Options) => {
         const { api, out } = context;
-        const { lift, allEnvironments, baseOnly, list, yes, ...requested } = options;
+        const { lift, allEnvironments, baseOnly, list, yes, weaken, ...requested } = options;
         if (list) return listSettings(context, name, protectionKind(api));
         const projectName = requireProjectName(name);
         const matches = await findByPattern(api, projectName);
         if (matches) requireNoScope({ allEnvironments, baseOnly });
-        if (matches) return protectMany(context, matches, requested, { lift, yes });
+        const mode = matches || allEnvironments ? modeForMany(weaken, onlyTurnsOff(options)) : {};
+        if (matches) return protectMany(context, matches, requested, { lift, yes, mode });
         const project = await findProject(api, projectName);
         const environments = await environmentsBelow(context, project, { allEnvironments, baseOnly });
         requireScope(project, environments, { allEnvironments, baseOnly });
         const labelOf = (environment: Project): string => `${project.name}/${environment.name}`;
         if (lift) out.message(await removeProtection(api, project, projectName));
         else {
-          const updated = await setProtection(context, project, requested);
+          const updated = await setProtection(context, project, requested, mode);
           out.object(updated, await describeProtection(api, project, projectName, updated));
         }
         if (allEnvironments)
@@ -128,7 +133,7 @@ export const protectCommand = (): Command =>
                       api,
                       environment,
                       labelOf(environment),
-                      await setProtection(context, environment, requested),
+                      await setProtection(context, environment, requested, mode),
                     ),
               ),
           );
@@ -140,6 +145,11 @@ export const protectCommand = (): Command =>
         out.message(untouched);
       }),
     );
+
+function onlyTurnsOff({ lift, approvals, undoHours, emergency, secrets, approvers }: Options): boolean {
+  const changes = [approvals, undoHours, emergency, secrets, approvers].filter((value) => value !== undefined);
+  return lift === true || (changes.length > 0 && changes.every((value) => value === false));
+}
 
 const protectionPath = ({ id }: Project): string => `/v1/projects/${id}/protection`;
 
@@ -162,7 +172,7 @@ function protectMany(
   context: Context,
   projects: readonly Project[],
   requested: Options,
-  { lift, yes }: Pick<Options, 'lift' | 'yes'>,
+  { lift, ...options }: Pick<Options, 'lift' | 'yes'> & { readonly mode: WriteMode },
 ): Promise<void> {
   const { api } = context;
   const plan = (current: Protection): Protection => {
@@ -171,12 +181,17 @@ function protectMany(
     const defaults = current.approvals === 0 && { approvals: 1, secrets: true };
     return { ...current, ...defaults, ...settings, approvers: approvers ? [...approvers] : [] };
   };
-  const write = (project: Project): Promise<unknown> =>
-    lift ? api.change('DELETE', protectionPath(project)) : setProtection(context, project, requested);
-  return changeSettings(context, projects, { ...protectionKind(api), plan, write }, { yes });
+  const write = (project: Project, mode: WriteMode): Promise<unknown> =>
+    lift ? api.change('DELETE', protectionPath(project)) : setProtection(context, project, requested, mode);
+  return changeSettings(context, projects, { ...protectionKind(api), plan, write }, options);
 }
 
-async function setProtection(context: Context, project: Project, requested: Options): Promise<Protection> {
+async function setProtection(
+  context: Context,
+  project: Project,
+  requested: Options,
+  mode: WriteMode,
+): Promise<Protection> {
   const { api } = context;
   const current = await api.get<Protection>(protectionPath(project));
   // The server keeps `secrets` and `approvers` if they are omitted.
@@ -186,10 +201,11 @@ async function setProtection(context: Context, project: Project, requested: Opti
     emergency: current.emergency,
     ...requested,
     approvers: requested.approvers === false ? [] : requested.approvers,
+    ...mode,
   };
-  const updated = await warnAboutBlockedRequests(context, project.id, () =>
-    api.change<Protection>('PUT', protectionPath(project), body),
-  );
+  const send = (): Promise<Protection> => api.change<Protection>('PUT', protectionPath(project), body);
+  if (mode.dryRun) return send();
+  const updated = await warnAboutBlockedRequests(context, project.id, send);
   if (updated.approvers) await warnIfProjectLacksApprovers(context, project);
   return updated;
 }

@@ -7,14 +7,16 @@ import { shortId } from '../change-requests/change-request';
 import { defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import type { Context } from '../shared/command';
-import type { SettingsKind } from '../shared/many-projects';
+import type { SettingsKind, WriteMode } from '../shared/many-projects';
 import {
   changeSettings,
   confirmPatternOption,
   listOption,
   listSettings,
+  modeForMany,
   projectOrPatternHelp,
   requireProjectName,
+  weakenOption,
 } from '../shared/many-projects';
 import type { Output } from '../shared/output';
 import {
@@ -48,6 +50,7 @@ interface Options extends Changes {
   readonly baseOnly?: true;
   readonly list?: true;
   readonly yes?: true;
+  readonly weaken?: true;
 }
 
 type Result = Safeguards & Partial<ApiSchemas['UpdatedSafeguardsDto']>;
@@ -89,42 +92,52 @@ export function safeguardsCommand(): Command {
     .addOption(baseOnlyOption())
     .addOption(listOption().conflicts(['stages', 'check', 'removeCheck', 'requireWork', 'sizeGuard']))
     .addOption(confirmPatternOption())
+    .addOption(weakenOption())
     .addHelpText('after', '\nOmitted settings keep their values. Only system administrators can weaken safeguards.')
     .action(
-      withContext(
-        async (context, target: string | undefined, { allEnvironments, baseOnly, list, yes, ...changes }: Options) => {
-          const { api, out } = context;
-          if (list) return listSettings(context, target, safeguardsKind(api));
-          const projectName = requireProjectName(target);
-          const matches = await findByPattern(api, projectName);
-          if (matches) requireNoScope({ allEnvironments, baseOnly });
-          if (matches && !hasChanges(changes)) return listSettings(context, projectName, safeguardsKind(api));
-          if (matches) return changeMany(context, matches, changes, { yes });
-          const project = await findProject(api, projectName);
-          const environments = await environmentsBelow(context, project, { allEnvironments, baseOnly });
-          if (hasChanges(changes)) requireScope(project, environments, { allEnvironments, baseOnly });
-          const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
-          const current = await fetchSafeguards(api, project.id);
-          const unknown = changes.removeCheck?.find((name) => !current.checks.some((check) => check.name === name));
-          if (unknown !== undefined && !allEnvironments)
-            abortCommand('failed', `Nothing was changed: ${projectName} has no check "${unknown}".`);
-          const updated = await applyChanges(api, project, current, changes);
-          out.object(updated, describeSafeguards(projectName, updated));
-          warnAboutSchedules(out, updated);
-          if (allEnvironments)
-            return changeEach(environments, async (environment) => {
-              const result = await applyChanges(api, environment, await fetchSafeguards(api, environment.id), changes);
-              out.message(describeSafeguards(labelOf(environment), result));
-              warnAboutSchedules(out, result);
-            });
-          for (const environment of environments)
-            out.message(await describeUntouched(api, environment, labelOf(environment)));
-        },
-      ),
+      withContext(async (context, target: string | undefined, options: Options) => {
+        const { allEnvironments, baseOnly, list, yes, weaken, ...changes } = options;
+        const { api, out } = context;
+        if (list) return listSettings(context, target, safeguardsKind(api));
+        const projectName = requireProjectName(target);
+        const matches = await findByPattern(api, projectName);
+        if (matches) requireNoScope({ allEnvironments, baseOnly });
+        if (matches && !hasChanges(changes)) return listSettings(context, projectName, safeguardsKind(api));
+        const mode = matches || allEnvironments ? modeForMany(weaken, onlyTurnsOff(changes)) : {};
+        if (matches) return changeMany(context, matches, changes, { yes, mode });
+        const project = await findProject(api, projectName);
+        const environments = await environmentsBelow(context, project, { allEnvironments, baseOnly });
+        if (hasChanges(changes)) requireScope(project, environments, { allEnvironments, baseOnly });
+        const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
+        const current = await fetchSafeguards(api, project.id);
+        const unknown = changes.removeCheck?.find((name) => !current.checks.some((check) => check.name === name));
+        if (unknown !== undefined && !allEnvironments)
+          abortCommand('failed', `Nothing was changed: ${projectName} has no check "${unknown}".`);
+        const updated = await applyChanges(api, project, current, changes, mode);
+        out.object(updated, describeSafeguards(projectName, updated));
+        warnAboutSchedules(out, updated);
+        if (allEnvironments)
+          return changeEach(environments, async (environment) => {
+            const result = await applyChanges(
+              api,
+              environment,
+              await fetchSafeguards(api, environment.id),
+              changes,
+              mode,
+            );
+            out.message(describeSafeguards(labelOf(environment), result));
+            warnAboutSchedules(out, result);
+          });
+        for (const environment of environments)
+          out.message(await describeUntouched(api, environment, labelOf(environment)));
+      }),
     );
 }
 
 const hasChanges = (changes: Changes): boolean => Object.keys(changes).length > 0;
+
+const onlyTurnsOff = ({ stages, check = [], requireWork, sizeGuard }: Changes): boolean =>
+  !stages && check.length === 0 && !requireWork && !sizeGuard;
 
 const safeguardsKind = (api: Api): SettingsKind<Safeguards> => ({
   read: ({ id }) => fetchSafeguards(api, id),
@@ -140,7 +153,7 @@ async function changeMany(
   context: Context,
   projects: readonly Project[],
   changes: Changes,
-  options: Pick<Options, 'yes'>,
+  options: Pick<Options, 'yes'> & { readonly mode: WriteMode },
 ): Promise<void> {
   const { api, out } = context;
   const unknownChecks = new Set(changes.removeCheck);
@@ -151,8 +164,8 @@ async function changeMany(
   if (unknown !== undefined)
     abortCommand('failed', `Nothing was changed: no matching project has a check "${unknown}".`);
   const plan = (current: Safeguards): Safeguards => withChanges(current, changes);
-  const write = async (project: Project): Promise<void> =>
-    warnAboutSchedules(out, await applyChanges(api, project, await fetchSafeguards(api, project.id), changes));
+  const write = async (project: Project, mode: WriteMode): Promise<void> =>
+    warnAboutSchedules(out, await applyChanges(api, project, await fetchSafeguards(api, project.id), changes, mode));
   await changeSettings(context, projects, { ...safeguardsKind(api), plan, write }, options);
 }
 
@@ -168,8 +181,14 @@ function withChanges(current: Safeguards, changes: Changes): Safeguards {
   };
 }
 
-/** The API replaces all safeguards at once, so the unchanged ones are sent back. */
-async function applyChanges(api: Api, { id }: Project, current: Safeguards, changes: Changes): Promise<Result> {
+/** Nodes before 0.10.0 turn off omitted safeguards, so the unchanged ones are sent back. */
+async function applyChanges(
+  api: Api,
+  { id }: Project,
+  current: Safeguards,
+  changes: Changes,
+  mode: WriteMode,
+): Promise<Result> {
   if (!hasChanges(changes)) return current;
   const { stages, checks, sizeGuard } = withChanges(current, changes);
   return api.change('PUT', `/v1/projects/${id}/safeguards`, {
@@ -178,6 +197,7 @@ async function applyChanges(api: Api, { id }: Project, current: Safeguards, chan
     sizeGuard,
     // The server keeps this one if it is omitted.
     requireWork: changes.requireWork,
+    ...mode,
   });
 }
 

@@ -22,8 +22,21 @@ export interface SettingsKind<Settings extends object> {
 export interface SettingsChange<Settings extends object> extends SettingsKind<Settings> {
   /** Predicts the result of `write`, for the preview. */
   readonly plan: (current: Settings) => Settings;
-  readonly write: (project: Project) => Promise<unknown>;
+  readonly write: (project: Project, mode: WriteMode) => Promise<unknown>;
 }
+
+/** Fields of the request body that protection and safeguards share. */
+export interface WriteMode {
+  readonly tightenOnly?: true;
+  readonly dryRun?: true;
+}
+
+export const weakenOption = (): Option =>
+  new Option('--weaken', 'With a pattern or --all-environments, also change projects that this makes less strict');
+
+/** A change of several projects weakens none, unless the user asks for that, or only turns settings off. */
+export const modeForMany = (weaken: true | undefined, onlyTurnsOff: boolean): WriteMode =>
+  weaken || onlyTurnsOff ? {} : { tightenOnly: true };
 
 export const listOption = (): Option =>
   new Option('--list', 'Print one row for each project and environment, or for those that match the pattern');
@@ -68,36 +81,58 @@ export async function changeSettings<Settings extends object>(
   { api, out }: Context,
   projects: readonly Project[],
   change: SettingsChange<Settings>,
-  { yes }: { readonly yes?: true | undefined },
+  { yes, mode }: { readonly yes?: true | undefined; readonly mode: WriteMode },
 ): Promise<void> {
   const differences = new Map<Project, string>();
+  const skipped = new Map<Project, string>();
   for (const project of projects) {
     const difference = await describeDifference(project, change);
-    if (difference !== '') differences.set(project, difference);
+    if (difference === '') continue;
+    if (mode.tightenOnly && (await wouldWeaken(project, change)))
+      skipped.set(project, `Skipped, because it would weaken a setting (${difference})`);
+    else differences.set(project, difference);
   }
-  const unchangedCount = projects.length - differences.size;
+  const unchangedCount = projects.length - differences.size - skipped.size;
   const { isAdmin } = await api.get<ApiSchemas['MeDto']>('/v1/auth/me');
   const preview = [
     ...(isAdmin ? [] : ['The pattern covers only the projects in which you have a role. Others may match it too.']),
     ...describeGroups(differences),
+    ...describeGroups(skipped),
     ...(unchangedCount > 0 ? [`Already as requested: ${formatCount(unchangedCount, 'project')}.`] : []),
     ...describeMissedProductions(projects, await listVisibleProjects(api)),
   ];
   if (yes || differences.size === 0) out.message(preview);
   else await requireConfirmation(`Change ${formatCount(differences.size, 'project')}?`, preview);
 
-  const refusals = await writeUntilStuck([...differences.keys()], change.write);
+  const refusals = await writeUntilStuck([...differences.keys()], (project) => change.write(project, mode));
+  const isLeft = (project: Project): boolean => refusals.has(project) || skipped.has(project);
   const results = projects.map((project) => ({
     projectId: project.id,
     project: labelOf(project),
-    result: refusals.has(project) ? 'refused' : differences.has(project) ? 'changed' : 'unchanged',
+    result: isLeft(project) ? 'refused' : differences.has(project) ? 'changed' : 'unchanged',
   }));
   out.object(results, `Changed ${formatCount(differences.size - refusals.size, 'project')}.`);
-  if (refusals.size > 0)
+  const leftCount = refusals.size + skipped.size;
+  if (leftCount > 0)
     abortCommand('differs', [
       ...describeGroups(refusals),
-      `Incomplete: ${formatCount(refusals.size, 'project')} did not change.`,
+      ...(skipped.size > 0 ? [`To weaken ${[...skipped.keys()].map(labelOf).join(', ')}, add --weaken.`] : []),
+      `Incomplete: ${formatCount(leftCount, 'project')} did not change.`,
     ]);
+}
+
+/** Asks the server, which has the rule. Any other refusal is reported by the write, and may depend on its order. */
+async function wouldWeaken<Settings extends object>(
+  project: Project,
+  { write }: SettingsChange<Settings>,
+): Promise<boolean> {
+  try {
+    await write(project, { tightenOnly: true, dryRun: true });
+    return false;
+  } catch (error) {
+    if (!(error instanceof ApiError) || error.status === 401) throw error;
+    return error.code === 'would-weaken';
+  }
 }
 
 /** A pattern that selects only productions is meant to cover them all, but can miss a sibling such as `prod-eu`. */

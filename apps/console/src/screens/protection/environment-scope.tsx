@@ -6,17 +6,21 @@ export type EnvironmentScope = 'all' | 'base' | 'undecided';
 export const undecidedScopeReason = 'Choose whether the environments change too';
 
 const options = [
-  { value: 'all', label: 'Base and all environments, replacing their settings' },
+  { value: 'all', label: 'Base and all environments, except those that this would weaken' },
   { value: 'base', label: 'Base only' },
 ] as const;
 
+const removalOptions = [{ value: 'all', label: 'Base and all environments' }, options[1]] as const;
+
 interface EnvironmentScopeFieldProps {
+  /** Removing the protection asks for weakening, so no environment is exempt. */
+  readonly isRemoval?: boolean;
   readonly label: string;
   readonly description?: string;
   readonly value: EnvironmentScope;
   readonly onChange: (scope: EnvironmentScope) => void;
 }
 
-export const EnvironmentScopeField = (props: EnvironmentScopeFieldProps) => (
-  <RadioList<EnvironmentScope> options={options} {...props} />
+export const EnvironmentScopeField = ({ isRemoval = false, ...props }: EnvironmentScopeFieldProps) => (
+  <RadioList<EnvironmentScope> options={isRemoval ? removalOptions : options} {...props} />
 );

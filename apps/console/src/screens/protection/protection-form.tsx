@@ -57,7 +57,10 @@ interface ProtectionFormProps {
   readonly environments?: readonly Project[];
 }
 
-const saveProtection = (projectId: string, { approverTeams: _readOnly, ...protection }: Protection): Promise<unknown> =>
+const saveProtection = (
+  projectId: string,
+  { approverTeams: _readOnly, ...protection }: Protection & { readonly tightenOnly?: true },
+): Promise<unknown> =>
   retryWrite(async (header) => {
     const params = { path: { projectId }, header };
     if (protection.approvals > 0)
@@ -69,7 +72,7 @@ const useSaveProtection = (projectId: string, environments: readonly Project[]) 
   useChange(
     async (requested: Protection) => {
       await saveProtection(projectId, requested);
-      await changeEach(environments, ({ id }) => saveProtection(id, requested));
+      await changeEach(environments, ({ id }) => saveProtection(id, { ...requested, tightenOnly: true }));
     },
     {
       invalidates: [['project'], ['projects'], ['requests']],
@@ -158,6 +161,7 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
         {environments.length > 0 && (
           <EnvironmentScopeField
             label="Apply the protection to"
+            isRemoval={!isProtected}
             description={environments
               .map(({ name, isProtected: isOn }) => `${name} is ${isOn ? '' : 'NOT '}protected.`)
               .join(' ')}

@@ -99,7 +99,7 @@ const SafeguardsSummary = ({ current: { stages, checks, requireWork, sizeGuard }
   </dl>
 );
 
-const saveSafeguards = (projectId: string, body: Settings) =>
+const saveSafeguards = (projectId: string, body: Settings & { readonly tightenOnly?: true }) =>
   retryWrite((header) =>
     dataOf(api.PUT('/v1/projects/{projectId}/safeguards', { params: { path: { projectId }, header }, body })),
   );
@@ -120,7 +120,8 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
     async (requested: Settings) => {
       const blocked: BlockedSchedule[] = [];
       const saveIn = async (id: string): Promise<void> => {
-        const { blockedSchedules } = await saveSafeguards(id, requested);
+        const body = id === projectId ? requested : { ...requested, tightenOnly: true as const };
+        const { blockedSchedules } = await saveSafeguards(id, body);
         blocked.push(...blockedSchedules.map((request) => ({ ...request, projectId: id })));
         onBlocked([...blocked]);
       };

@@ -32,6 +32,13 @@ export const conflictProblems = {
       'one, and have no temporary change or pending change request. A config that a temporary change created cannot ' +
       'be shared.',
   },
+  'would-weaken': {
+    status: 409,
+    title: 'Request would weaken the project',
+    explanation:
+      "The request has `tightenOnly`, but at least one setting of the project's protection or safeguards is stricter " +
+      'than requested. Omit that setting to keep it. To weaken it, omit `tightenOnly` (cg: add `--weaken`).',
+  },
   'source-less-protected': {
     status: 409,
     title: 'Shared config is less protected than its consumer',

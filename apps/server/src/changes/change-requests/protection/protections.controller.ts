@@ -9,6 +9,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { Protection } from '../../../access/projects/protection.rules';
 import {
   defaultProtection,
+  isWeaker,
   protectionOf,
   listedApproversOf,
   listedTeamIdsOf,
@@ -17,9 +18,10 @@ import { projectRole } from '../../../access/roles/roles.permissions';
 import { nameTeams } from '../../../access/roles/team.rules';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { removeProtection } from '../commands/remove-protection.command';
-import { setProtectionV2 } from '../commands/set-protection.command';
+import { setProtectionV2, type SetProtectionV2 } from '../commands/set-protection.command';
 import { parseApprovers } from './parse-approvers';
 import { precheckAccess } from '../input/precheck-access';
+import { writeSettings } from '../input/write-settings';
 import { ProtectionDto, SetProtectionDto } from './protections.dto';
 
 /** Unset fields are omitted, because released clients send back what they read, and released nodes would reject them. */
@@ -38,6 +40,16 @@ function toDto(
     ...(approverTeams.length > 0 && { approverTeams }),
   };
 }
+
+const withPayload = (
+  current: ProtectionEntity,
+  { secrets, approvers, ...settings }: SetProtectionV2,
+): ProtectionEntity => ({
+  ...current,
+  ...settings,
+  secrets: secrets ?? current.secrets,
+  approvers: approvers ? JSON.stringify(approvers) : current.approvers,
+});
 
 @ApiTags('Requests')
 @ApiBearerAuth()
@@ -67,21 +79,28 @@ export class ProtectionsController {
     summary: 'Protect a project',
     description:
       'Requires an approved change request for changes of configs and secrets. Project admins can add or tighten ' +
-      'protection. Only system administrators can weaken it.',
+      'protection. Only system administrators can weaken it. Omitted fields keep their values.',
   })
-  @Writes(ProtectionDto, { problems: ['project-not-found', 'source-less-protected'] })
+  @Writes(ProtectionDto, { problems: ['project-not-found', 'source-less-protected', 'would-weaken'] })
   async set(
     @Param('projectId') projectId: string,
     @Body() dto: SetProtectionDto,
     @Ctx() context: RequestContext,
   ): Promise<ProtectionDto> {
-    const { approvals, undoHours = defaultProtection.undoHours, emergency = defaultProtection.emergency } = dto;
+    const current = protectionOf(this.consensus.state, projectId);
+    const defaults = current ?? defaultProtection;
+    const { approvals, undoHours = defaults.undoHours, emergency = defaults.emergency } = dto;
     const approvers = dto.approvers && parseApprovers(this.consensus.state, projectId, dto.approvers);
     // An existing protection keeps its setting if the payload has none.
-    const secrets = dto.secrets ?? (protectionOf(this.consensus.state, projectId) ? undefined : true);
+    const secrets = dto.secrets ?? (current ? undefined : true);
     const payload = { projectId, approvals, undoHours, emergency, secrets, approvers };
-    precheckAccess(this.consensus, setProtectionV2, payload, context);
-    const { result } = await this.consensus.execute(setProtectionV2, payload, context);
+    const isWeakening = current !== undefined && isWeaker(current, withPayload(current, payload));
+    const result = await writeSettings(
+      this.consensus,
+      { command: setProtectionV2, payload, isWeakening },
+      dto,
+      context,
+    );
     return toDto(this.consensus.state, result);
   }
 

@@ -3,6 +3,7 @@ import { Allow, IsIn, IsInt, Max, Min, ValidateIf, IsBoolean, IsArray, ArrayMaxS
 import type { EmergencyRole } from '../../../access/projects/protection.entity';
 import { emergencyRoles } from '../../../access/projects/protection.rules';
 import { NamedTeamDto } from '../../../access/roles/named-team.dto';
+import { WriteSettingsDto } from '../input/write-settings';
 
 export class ProtectionDto {
   @ApiProperty({
@@ -51,21 +52,31 @@ const maxApprovers = 50;
 const approvalsError = { message: 'must be an integer from 1 to 5' };
 const undoHoursError = { message: 'must be an integer number of hours from 0 to 720' };
 
-export class SetProtectionDto {
+export class SetProtectionDto extends WriteSettingsDto {
   @ApiProperty({ type: 'integer', minimum: 1, maximum: 5, example: 1 })
   @IsInt(approvalsError)
   @Min(1, approvalsError)
   @Max(5, approvalsError)
   readonly approvals: number;
 
-  @ApiPropertyOptional({ type: 'integer', minimum: 0, maximum: 720, default: 24 })
+  @ApiPropertyOptional({
+    type: 'integer',
+    minimum: 0,
+    maximum: 720,
+    example: 24,
+    description: 'If omitted, it keeps its value, or is 24 for a new protection.',
+  })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsInt(undoHoursError)
   @Min(0, undoHoursError)
   @Max(720, undoHoursError)
   readonly undoHours?: number;
 
-  @ApiPropertyOptional({ enum: emergencyRoles, default: 'admin' })
+  @ApiPropertyOptional({
+    enum: emergencyRoles,
+    example: 'admin',
+    description: 'If omitted, it keeps its value, or is `admin` for a new protection.',
+  })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsIn(emergencyRoles)
   readonly emergency?: EmergencyRole;

@@ -4,7 +4,7 @@ import { IsBoolean, IsOptional } from 'class-validator';
 import { ChangeRequestReader } from '../../../changes/change-requests/reading/change-request-reader';
 import { changeRequestsOf } from '../../../content/write-gate/change-request.rules';
 import { mayMakeEmergency } from '../../../content/write-gate/write-policy.rules';
-import { precheckAccess } from '../../../changes/change-requests/input/precheck-access';
+import { writeSettings, WriteSettingsDto } from '../../../changes/change-requests/input/write-settings';
 import { Reads, Writes } from '../../../common/http/api-docs';
 import { Ctx } from '../../../common/http/decorators';
 import type { RequestContext } from '../../../common/http/request-context';
@@ -13,7 +13,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { setSafeguards, setSafeguardsV2 } from '../commands/set-safeguards.command';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
-import { findIgnoredReadsRejection, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
+import { findIgnoredReadsRejection, isWeaker, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
 import type { Safeguards } from '../../../content/write-gate/safeguards.rules';
 import {
   PrometheusCheckDto,
@@ -33,19 +33,19 @@ const descriptions = {
     'Rejects a change without `confirm` if a list, object or text of ten or more entries or lines loses over half of them or doubles.',
 };
 
-export class SetSafeguardsDto {
+export class SetSafeguardsDto extends WriteSettingsDto {
   @StagesProperty(descriptions.stages)
   readonly stages?: readonly unknown[] | null;
 
   @ChecksProperty(descriptions.checks)
   readonly checks?: readonly unknown[];
 
-  @ApiPropertyOptional({ default: false, description: descriptions.sizeGuard })
+  @ApiPropertyOptional({ example: false, description: descriptions.sizeGuard })
   @IsOptional()
   @IsBoolean()
   readonly sizeGuard?: boolean;
 
-  @ApiPropertyOptional({ example: false, description: `${descriptions.requireWork} If omitted, it keeps its value.` })
+  @ApiPropertyOptional({ example: false, description: descriptions.requireWork })
   @IsOptional()
   @IsBoolean()
   readonly requireWork?: boolean;
@@ -85,7 +85,8 @@ export class BlockedScheduleDto {
 export class UpdatedSafeguardsDto extends SafeguardsDto {
   @ApiProperty({
     type: [BlockedScheduleDto],
-    description: 'The scheduled change requests that the safeguards would reject now. Unless edited, they will fail.',
+    description:
+      'The scheduled change requests that the safeguards would reject now. Unless edited, they will fail. Empty in a dry run.',
   })
   readonly blockedSchedules: readonly BlockedScheduleDto[];
 }
@@ -117,33 +118,32 @@ export class SafeguardsController {
   @AllowManageTokens()
   @ApiOperation({
     operationId: 'setSafeguards',
-    summary: 'Replace the safeguards of a project',
+    summary: 'Set the safeguards of a project',
     description:
-      'Omitted fields are turned off, except `requireWork`. Project admins can add or tighten safeguards. Only system administrators can ' +
-      'weaken them. Each environment has its own.',
+      'Omitted fields keep their values. To turn them off, send `stages: null`, `checks: []` or `false`. Project ' +
+      'admins can add or tighten safeguards. Only system administrators can weaken them. Each environment has its own.',
   })
-  @Writes(UpdatedSafeguardsDto, { problems: ['project-not-found', 'source-less-protected'] })
+  @Writes(UpdatedSafeguardsDto, { problems: ['project-not-found', 'source-less-protected', 'would-weaken'] })
   async set(
     @Param('projectId') projectId: string,
     @Body() dto: SetSafeguardsDto,
     @Ctx() context: RequestContext,
   ): Promise<UpdatedSafeguardsDto> {
-    const { state } = this.consensus;
-    const wasWorkRequired = safeguardsOf(state, projectId)?.requireWork ?? false;
-    // Older clients do not know the field, and must not turn it off by changing something else.
+    const current = safeguardsOf(this.consensus.state, projectId);
+    const wasWorkRequired = current?.requireWork ?? false;
     const requireWork = dto.requireWork ?? wasWorkRequired;
     const isAboutWork = requireWork || wasWorkRequired;
     const command = isAboutWork ? setSafeguardsV2 : setSafeguards;
     const payload = {
       projectId,
-      stages: serializeStages(dto.stages),
-      checks: serializeChecks(dto.checks),
-      sizeGuard: dto.sizeGuard ?? false,
+      stages: dto.stages === undefined ? (current?.stages ?? null) : serializeStages(dto.stages),
+      checks: dto.checks === undefined ? (current?.checks ?? null) : serializeChecks(dto.checks),
+      sizeGuard: dto.sizeGuard ?? current?.sizeGuard ?? false,
       ...(isAboutWork && { requireWork }),
     };
-    precheckAccess(this.consensus, command, payload, context);
-    await this.consensus.execute(command, payload, context);
-    const blockedSchedules = await this.#findBlockedSchedules(projectId, context);
+    const isWeakening = current !== undefined && isWeaker(current, payload);
+    await writeSettings(this.consensus, { command, payload, isWeakening }, dto, context);
+    const blockedSchedules = dto.dryRun ? [] : await this.#findBlockedSchedules(projectId, context);
     return { ...this.#toDto(projectId, context, payload), blockedSchedules };
   }
 
