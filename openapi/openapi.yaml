@@ -3738,7 +3738,7 @@ paths:
       tags:
         - Rollouts
     put:
-      description: Omitted fields are turned off, except `requireWork`. Project admins can add or tighten safeguards. Only system administrators can weaken them. Each environment has its own.
+      description: "Omitted fields keep their values. To turn them off, send `stages: null`, `checks: []` or `false`. Project admins can add or tighten safeguards. Only system administrators can weaken them. Each environment has its own."
       operationId: setSafeguards
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -3804,7 +3804,7 @@ paths:
           $ref: "#/components/responses/outcome-unknown"
       security:
         - bearer: []
-      summary: Replace the safeguards of a project
+      summary: Set the safeguards of a project
       tags:
         - Rollouts
   /v1/watch/turns:
@@ -3964,7 +3964,7 @@ paths:
       tags:
         - Requests
     put:
-      description: Requires an approved change request for changes of configs and secrets. Project admins can add or tighten protection. Only system administrators can weaken it.
+      description: Requires an approved change request for changes of configs and secrets. Project admins can add or tighten protection. Only system administrators can weaken it. Omitted fields keep their values.
       operationId: setProtection
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -4055,7 +4055,11 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/source-less-protected"
+          description: "`source-less-protected`: Shared config is less protected than its consumer."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -10663,7 +10667,7 @@ paths:
         - name: production
           required: false
           in: query
-          description: Only return the records of production environments, including deleted ones. Cannot be combined with `projectId`. Defaults to `false`.
+          description: "Only return the records of environments that are or were productions, and the records that can change who reaches them: those of users, teams and API tokens, and of access to their base projects and linked projects. For system administrators and audit tokens. Cannot be combined with `projectId`. Defaults to `false`."
           schema:
             type: boolean
       responses:
@@ -15609,6 +15613,14 @@ components:
     SetSafeguardsDto:
       type: object
       properties:
+        tightenOnly:
+          type: boolean
+          example: true
+          description: Reject the request if it would weaken any setting. Set it when you send the same settings to several projects.
+        dryRun:
+          type: boolean
+          example: false
+          description: Check the request without changing anything.
         stages:
           nullable: true
           minItems: 1
@@ -15627,11 +15639,12 @@ components:
           x-nullable: true
         sizeGuard:
           type: boolean
-          description: Rejects a change without `confirm` if a list, object or text of ten or more entries or lines loses over half of them or doubles. Defaults to `false`.
+          example: false
+          description: Rejects a change without `confirm` if a list, object or text of ten or more entries or lines loses over half of them or doubles.
         requireWork:
           type: boolean
           example: false
-          description: Whether every rollout of the project runs with `requireWork`. If omitted, it keeps its value.
+          description: Whether every rollout of the project runs with `requireWork`.
     BlockedScheduleDto:
       type: object
       properties:
@@ -15677,7 +15690,7 @@ components:
           example: true
           description: Whether the caller may make emergency changes in the project.
         blockedSchedules:
-          description: The scheduled change requests that the safeguards would reject now. Unless edited, they will fail.
+          description: The scheduled change requests that the safeguards would reject now. Unless edited, they will fail. Empty in a dry run.
           type: array
           items:
             $ref: "#/components/schemas/BlockedScheduleDto"
@@ -15910,6 +15923,14 @@ components:
     SetProtectionDto:
       type: object
       properties:
+        tightenOnly:
+          type: boolean
+          example: true
+          description: Reject the request if it would weaken any setting. Set it when you send the same settings to several projects.
+        dryRun:
+          type: boolean
+          example: false
+          description: Check the request without changing anything.
         approvals:
           type: integer
           minimum: 1
@@ -15920,7 +15941,8 @@ components:
           type: integer
           minimum: 0
           maximum: 720
-          description: Defaults to `24`.
+          example: 24
+          description: If omitted, it keeps its value, or is 24 for a new protection.
           format: int64
         emergency:
           type: string
@@ -15928,7 +15950,8 @@ components:
             - admin
             - editor
             - nobody
-          description: Defaults to `admin`.
+          example: admin
+          description: If omitted, it keeps its value, or is `admin` for a new protection.
         secrets:
           type: boolean
           description: Whether approvals and required stages also apply to secrets. If omitted, a new protection covers them, and an existing one keeps its setting.
@@ -20987,6 +21010,13 @@ components:
           type: string
           example: legacy/production
           description: In the audit log, the name of a deleted project or environment. Only for readers of the whole log.
+        configs:
+          example:
+            - limits
+          description: In the audit log, the keys of the configs that an applied changeset or promotion changed here.
+          type: array
+          items:
+            type: string
       required:
         - projectId
         - projectName
@@ -24034,7 +24064,7 @@ components:
           schema:
             $ref: "#/components/schemas/ProblemDto"
     source-less-protected:
-      description: "`source-less-protected`: Shared config is less protected than its consumer."
+      description: "`source-less-protected`: Shared config is less protected than its consumer. `would-weaken`: Request would weaken the project."
       content:
         application/problem+json:
           schema:

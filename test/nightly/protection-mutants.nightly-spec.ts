@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { accessMutants } from '../properties/access-mutants';
+import { exportMutants } from '../properties/export-mutants';
 import { mutants } from '../properties/protection-mutants';
 
 const root = join(__dirname, '..', '..');
@@ -20,7 +21,7 @@ describe('project protection', () => {
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line) as MutantResult);
-    expect(lines.filter(({ fault }) => fault === undefined).map(({ name }) => name)).toEqual([null, null]);
-    expect(lines).toHaveLength(2 + mutants.length + accessMutants.length);
+    expect(lines.filter(({ fault }) => fault === undefined).map(({ name }) => name)).toEqual([null, null, null]);
+    expect(lines).toHaveLength(3 + mutants.length + accessMutants.length + exportMutants.length);
   }, 1_800_000);
 });

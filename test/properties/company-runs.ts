@@ -7,8 +7,6 @@ import { applyChangeset } from '../../apps/server/src/changes/changesets/command
 import { createProjectLike } from '../../apps/server/src/changes/environments/commands/create-project-like.command';
 import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
-import { AccessReview } from '../../apps/server/src/views/access-review/access-review';
-import { validApiKeysOf } from '../../apps/server/src/views/access-review/api-key-creators';
 import { createRegistry } from '../support/node/every-feature';
 import { ProposingNode } from '../support/storage/proposing-node';
 import type { Use } from './access-checker';
@@ -22,7 +20,7 @@ import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
 import { ProtectionChecker } from './protection-checker';
 import { emptyTally, RandomRun } from './random-run';
-import { checkReview, liveProjectIds } from './review-checker';
+import { aReviewOf, checkReview, liveProjectIds } from './review-checker';
 import type { Rows } from './row-access';
 import { storeChanges } from './row-access';
 import { keep } from './share-generators';
@@ -74,9 +72,11 @@ const aCopy = generatorFor(createProjectLike, (context) => {
 
 const emptyContext = new GeneratorContext(new Pick(1), new StateMachine(createRegistry()).state, 0, new Map(), 0);
 const accessCommands = /^(role|group-role|team|team-role|api-key|delegation|protection)\.|\.create-like$/;
-const accessGenerators = generators.filter((generate) => accessCommands.test(generate(emptyContext).command.type));
+export const accessGenerators = generators.filter((generate) =>
+  accessCommands.test(generate(emptyContext).command.type),
+);
 
-const repeat = (count: number, list: readonly ProposalGenerator[]): readonly ProposalGenerator[] =>
+export const repeat = (count: number, list: readonly ProposalGenerator[]): readonly ProposalGenerator[] =>
   Array.from({ length: count }, () => list).flat();
 
 /** All commands, weighted towards those that change access, create a config or publish a change request. */
@@ -92,14 +92,23 @@ const choices = [
 ];
 const burstCount = 150;
 
+export async function playRandomly(
+  node: ProposingNode,
+  weightedChoices: readonly ProposalGenerator[],
+  seed: number,
+): Promise<void> {
+  const pick = new Pick(seed);
+  const list = Array.from({ length: burstCount }, () => ({ seed: pick.below(2 ** 31), size: 1 + pick.below(4) }));
+  await new RandomRun(node, emptyTally(), weightedChoices).play(list);
+}
+
 /** Compares the access review of every project with the rows that the run has left. */
 async function findReviewFaults({ machine: { state }, applied, log }: ProposingNode): Promise<readonly string[]> {
   const rows: Rows = new Map();
   for (const { changes } of applied) storeChanges(rows, changes);
   const projectIds = liveProjectIds(rows);
-  const keys = projectIds.flatMap((projectId) => validApiKeysOf(state, projectId));
   const nowMs = log.at(-1)?.at ?? 0;
-  const review = new AccessReview(state, new Map(keys.map((key) => [key, null])), nowMs, null);
+  const review = aReviewOf(state, projectIds, nowMs);
   const faults: string[] = [];
   for (const projectId of projectIds) faults.push(...checkReview(rows, await review.of(projectId), nowMs));
   return faults;
@@ -117,11 +126,9 @@ export async function companyRuns(maxRuns: number, firstSeed = 1): Promise<Compa
   const uses: Partial<Record<Use, number>> = {};
   const count = (use: Use): void => void (uses[use] = (uses[use] ?? 0) + 1);
   for (let runs = 1; runs <= maxRuns; runs++) {
-    const pick = new Pick(firstSeed + runs);
     const node = new ProposingNode();
     await setUpCompany(node);
-    const list = Array.from({ length: burstCount }, () => ({ seed: pick.below(2 ** 31), size: 1 + pick.below(4) }));
-    await new RandomRun(node, emptyTally(), choices).play(list);
+    await playRandomly(node, choices, firstSeed + runs);
     const [fault] = [
       ...checkAccess(node.log, node.applied, count),
       ...new ProtectionChecker().follow(node.log, node.applied),

@@ -20,7 +20,7 @@ import { shareConfig } from '../../apps/server/src/content/shares/commands/share
 import type { ProposingNode } from '../support/storage/proposing-node';
 import { commandRunner, setUpProtectedProject } from './protected-project';
 
-const apiKeyOf = (projectId: string) => ({ apiKeyHash: `key of ${projectId}`, apiKeyHint: 'hint' });
+export const apiKeyOf = (projectId: string) => ({ apiKeyHash: `key of ${projectId}`, apiKeyHint: 'hint' });
 
 /**
  * Sets up a company that uses teams, delegation and manage tokens. The base project `shop` is unprotected, and its

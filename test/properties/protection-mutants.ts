@@ -1,6 +1,9 @@
 import type { Mutant } from '../sim/mutants';
+import { releaseTestServer, useTestServer as startTestServer } from '../support/postgres/postgres-server';
 import { accessMutants } from './access-mutants';
 import type * as CompanyRuns from './company-runs';
+import { exportMutants } from './export-mutants';
+import type * as ExportRuns from './export-runs';
 import type * as Runs from './protected-runs';
 
 const protectionRules = 'apps/server/src/content/write-gate/enforce-protection.rules.ts';
@@ -115,7 +118,7 @@ export const mutants: readonly Mutant[] = [
   },
 ];
 
-type Load = (program: string, mutant: Mutant | null) => typeof Runs & typeof CompanyRuns;
+type Load = (program: string, mutant: Mutant | null) => typeof Runs & typeof CompanyRuns & typeof ExportRuns;
 
 /** `only` selects the mutants whose name contains it. */
 export async function run(load: Load, only = ''): Promise<void> {
@@ -129,4 +132,14 @@ export async function run(load: Load, only = ''): Promise<void> {
   if (only === '') print({ name: null, ...(await load(companyProgram, null).companyRuns(50)) });
   for (const mutant of accessMutants.filter(({ name }) => name.includes(only)))
     print({ name: mutant.name, ...(await load(companyProgram, mutant).companyRuns(1_000)) });
+
+  const exportProgram = require.resolve('./export-runs');
+  await startTestServer();
+  try {
+    if (only === '') print({ name: null, ...(await load(exportProgram, null).exportRuns(50)) });
+    for (const mutant of exportMutants.filter(({ name }) => name.includes(only)))
+      print({ name: mutant.name, ...(await load(exportProgram, mutant).exportRuns(100)) });
+  } finally {
+    await releaseTestServer();
+  }
 }

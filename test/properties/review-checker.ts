@@ -1,4 +1,7 @@
 // Compares the access review with what the rows alone say. It shares no rules with the server.
+import type { StateView } from '../../apps/server/src/storage/consensus/state/state';
+import { AccessReview } from '../../apps/server/src/views/access-review/access-review';
+import { validApiKeysOf } from '../../apps/server/src/views/access-review/api-key-creators';
 import type { AccessDto, ProjectAccessDto } from '../../apps/server/src/views/access-review/access-review.dto';
 import type { Row, Rows } from './row-access';
 import { baseProjectOf, findRow, hasRole, isSystemAdmin, ranks, rowsWhere } from './row-access';
@@ -10,6 +13,12 @@ const isLive = (rows: Rows, table: string, id: unknown): boolean =>
 
 export const liveProjectIds = (rows: Rows): readonly string[] =>
   allRows(rows, 'projects').flatMap(({ id }) => (isLive(rows, 'projects', id) ? String(id) : []));
+
+/** The review under test. It omits the creators of API keys, which only the database knows. */
+export function aReviewOf(state: StateView, projectIds: readonly string[], nowMs: number): AccessReview {
+  const keys = projectIds.flatMap((projectId) => validApiKeysOf(state, projectId));
+  return new AccessReview(state, new Map(keys.map((key) => [key, null])), nowMs, null);
+}
 
 /** A rank is an index into `ranks`, or -1 for no access. */
 const rankOfUser = (rows: Rows, userId: unknown, projectId: unknown): number =>

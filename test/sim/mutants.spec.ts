@@ -4,6 +4,7 @@ import { parseSync } from '@swc/core';
 import { dayMutants } from '../day/mutants';
 import { mutants as modelMutants } from '../model/mutants';
 import { accessMutants } from '../properties/access-mutants';
+import { exportMutants } from '../properties/export-mutants';
 import { mutants as protectionMutants } from '../properties/protection-mutants';
 import { mutants as databaseMutants } from '../properties/shared-database/database-mutants';
 import { fleetMutants } from './fleet/mutants';
@@ -22,6 +23,7 @@ describe.each<[string, readonly Mutant[]]>([
   ['model', modelMutants],
   ['protection', protectionMutants],
   ['access', accessMutants],
+  ['audit export', exportMutants],
   ['shared database', databaseMutants],
 ])('%s mutants', (_kind, mutants) => {
   it('have unique names', () => {

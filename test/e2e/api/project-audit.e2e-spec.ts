@@ -39,7 +39,7 @@ describe('the audit log of a project', () => {
       ...new Set(records.flatMap(({ subject }) => subject.places.map(({ environment }) => environment ?? 'base'))),
     ].sort();
 
-  it('includes environments on request and names the target of each promotion', async () => {
+  it('includes environments on request and names the target and the configs of each promotion', async () => {
     await world.aConfig(project, anySchema, 'app', 1);
     await world.asAdmin('post', `/v1/projects/${live.id}/promotions`).send({}).expect(200);
     await world.aConfig(staging, anySchema, 'only', 1);
@@ -47,7 +47,9 @@ describe('the audit log of a project', () => {
     const all = await auditLog('&include=environments');
     expect(environmentsIn(all)).toEqual(['base', 'live', 'staging']);
     const promotion = all.find(({ command }) => command.startsWith('changeset.apply'));
-    expect(promotion?.subject.places).toEqual([{ projectId: live.id, projectName: project.name, environment: 'live' }]);
+    expect(promotion?.subject.places).toEqual([
+      { projectId: live.id, projectName: project.name, environment: 'live', configs: ['app'] },
+    ]);
     expect(environmentsIn(await auditLog('&include=environments&configKey=only'))).toEqual(['staging']);
   });
 

@@ -70,6 +70,67 @@ describe('an audit token', () => {
   });
 });
 
+describe('the audit export of production', () => {
+  const exportOf = async ({ name }: TestProject, ...args: readonly string[]) =>
+    cgWith(auditToken, 'audit', 'list', '--production', '-p', name, '-o', 'csv', ...args);
+
+  it('has the changes of access and the promoted configs, also after a rename, but nothing of staging', async () => {
+    const [project, user, team] = [await world.aProject(), await world.aUser(), unique('équipe')];
+    const commands = [
+      'env create live',
+      'env create staging',
+      `team create ${team}`,
+      `team add ${team} ${user.email}`,
+      `role give team:${team} admin --all-environments`,
+      'set limits 1 --infer-schema',
+      'set menu 1 --infer-schema',
+      'promote staging --yes',
+      'promote live --yes',
+      `role take team:${team}`,
+    ];
+    for (const command of commands)
+      expect(await shell.with({ CG_PROJECT: project.name }, '', ...command.split(' '))).toMatchObject({ code: 0 });
+    const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/environments`).expect(200);
+    const live: TestProject = body.items.find(({ name }: TestProject) => name === 'live');
+    await world.asAdmin('patch', `/v1/projects/${live.id}`).send({ name: 'retired' }).expect(200);
+    await world.asAdmin('delete', `/v1/projects/${live.id}`).expect(204);
+
+    const { code, out } = await exportOf(project);
+    expect(code).toBe(0);
+    const actions = [
+      'create environment live',
+      `add user ${user.email} to team ${team}`,
+      `give team ${team} the role admin in all environments`,
+      '(configs: limits, menu)',
+      `revoke the role of team ${team}`,
+      'delete environment retired',
+    ];
+    for (const action of actions) expect(out).toContain(action);
+    expect(out).not.toMatch(/staging|create config|log in/);
+    expect((await exportOf(project, '--key', 'menu')).out).not.toContain(team);
+    expect((await exportOf(project, '--user', user.email)).out).not.toContain(team);
+    expect((await exportOf(project, '--command', 'team-role')).out.match(/"applied"/g)).toHaveLength(2);
+  });
+
+  it('has all records in CSV, and fails if a limit cuts it short', async () => {
+    const project = await world.aProject();
+    const { id } = await aProduction(project);
+    const rotate = () => world.asAdmin('put', `/v1/projects/${id}/secrets/db`).send({ value: unique('value') });
+    for (let n = 0; n < 51; n++) await rotate().expect(200);
+    expect((await exportOf(project, '--command', 'secret')).out.match(/"applied"/g)).toHaveLength(51);
+    expect(await exportOf(project, '--limit', '50')).toMatchObject({ code: 1, err: like(/Incomplete/) });
+  });
+
+  it('is refused to a project admin, who could get only a part of it', async () => {
+    const project = await world.aProject();
+    const admin = await world.aMember(project, 'admin');
+    await aProduction(project, admin);
+    const list = (query: string) => world.as(admin, 'get', `/v1/audit?production=true&${query}`);
+    expectProblem(await list(`project=${project.name}`), 403, 'forbidden');
+    expectProblem(await list(`projectId=${project.id}`), 400, 'validation-failed');
+  });
+});
+
 describe('the access review', () => {
   it('has each project once across its pages', async () => {
     await Promise.all([world.aProject(), world.aProject(), world.aProject()]);
@@ -95,7 +156,7 @@ describe('the access review', () => {
     await createApiToken(world, await world.aMember(owner, 'editor'), { name: '=SUM(A1)' });
     const { out } = await cgWith(auditToken, 'access', '-p', owner.name, '-o', 'csv');
     expect(out).toMatch(
-      /^"PROJECT","KIND","NAME","ROLE","VIA","USER","EXPIRES","CONFIGS","THROUGH","KEY LAST USED"\r\n/,
+      /^\uFEFF"PROJECT","KIND","NAME","ROLE","VIA","USER","EXPIRES","CONFIGS","THROUGH","KEY LAST USED"\r\n/,
     );
     expect(out).toContain(`"token","'=SUM(A1)","editor","token"`);
     expect(out).toMatch(new RegExp(`"queue ….*","viewer","link-to-consumer",.*,"kafka","${consumer.name}"`));

@@ -14,6 +14,9 @@ function formatCell(value: string | number | null): string {
   return `"${text.replaceAll('"', '""')}"`;
 }
 
-/** Formats rows as in RFC 4180, with one line for each. A spreadsheet never takes a cell for a formula. */
+/** Without it, Excel decodes a file in the system's legacy code page instead of UTF-8. */
+const byteOrderMark = '\uFEFF';
+
+/** Formats a whole file as in RFC 4180, with one line for each. A spreadsheet never takes a cell for a formula. */
 export const formatCsv = (rows: readonly (readonly (string | number | null)[])[]): string =>
-  rows.map((row) => `${row.map(formatCell).join()}\r\n`).join('');
+  byteOrderMark + rows.map((row) => `${row.map(formatCell).join()}\r\n`).join('');

@@ -257,6 +257,9 @@ export const deliveriesQuery = (projectId: string, webhookId: string) =>
 export interface AuditFilter {
   readonly projectId?: string;
   readonly include?: 'environments';
+  /** Replaces `projectId` and `include` if `production` is set. */
+  readonly project?: string;
+  readonly production?: boolean;
   readonly configKey?: string;
   /** The user's email address, which the API accepts in place of an ID. */
   readonly actorId?: string;

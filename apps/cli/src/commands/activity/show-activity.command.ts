@@ -84,7 +84,7 @@ export const activityCommand = (): Command =>
       }),
     );
 
-export function parseTimeRange({ since, until, around }: Options): Query {
+export function parseTimeRange({ since, until, around }: Pick<Options, 'since' | 'until' | 'around'>): Query {
   const now = new Date();
   const parse = (text: string | undefined, option: string, offsetMinutes = 0) =>
     text && new Date(parsePastTime(text, { option, now }).getTime() + offsetMinutes * 60_000).toISOString();

@@ -13,8 +13,11 @@ import { loadUserNames } from '../shared/user-names';
 type AuditRecord = ApiSchemas['AuditDto'];
 
 type Options = Readonly<
-  { limit: number; production?: true } & Partial<Record<'since' | 'until' | 'user' | 'command' | 'key', string>>
+  { limit?: number; production?: true } & Partial<Record<'since' | 'until' | 'user' | 'command' | 'key', string>>
 >;
+
+const defaultLimit = 50;
+const maxKeysInTable = 10;
 
 export const auditCommand = (): Command =>
   defineGroup('audit', 'Read and verify the audit log', [
@@ -22,16 +25,20 @@ export const auditCommand = (): Command =>
       defineCommand('list', 'List audit records, newest first. Without -p, system administrators see the whole log', [
         'cg audit list --since 2h',
         'cg audit list -p shop --key checkout --user ada@example.com',
-        'cg audit list --production --since 90d --limit 100000 -o csv > changes.csv',
+        'cg audit list --production --since 90d -o csv > changes.csv',
       ]),
     )
-      .option('-n, --limit <n>', 'Maximum number of records to list', parsePositiveInteger, 50)
+      .option(
+        '-n, --limit <n>',
+        `Maximum number of records to list: by default ${defaultLimit}, and all in CSV`,
+        parsePositiveInteger,
+      )
       .option('--since <time>', 'Only records since this time: 2h, "yesterday 18:00" or 2026-12-24T18:00')
       .option('--until <time>', 'Only records up to this time')
       .option('--user <email>', 'Only actions of this user, by email address or ID')
       .option('--command <type>', 'Only a command such as config.update, or a group such as config')
       .option('--key <key>', 'Only records of this config')
-      .option('--production', 'Only records of production environments, including deleted ones')
+      .option('--production', 'Only records of current and former productions, and of changes to who can reach them')
       .action(withContext(listRecords)),
     defineCommand('verify', "Check the hash chain in one node's database. Exits with 1 if it is broken", [
       'cg audit verify',
@@ -40,8 +47,9 @@ export const auditCommand = (): Command =>
 
 async function listRecords(context: Context, options: Options): Promise<void> {
   const { api, out } = context;
-  const { limit } = options;
-  const { records, isAuditToken } = await fetchRecords(context, options);
+  const isCsv = out.format === 'csv';
+  const { limit = isCsv ? Infinity : defaultLimit } = options;
+  const { records, isAuditToken } = await fetchRecords(context, options, limit);
   const userOf = ({ actorId, actorEmail, formerActorEmail }: AuditRecord) => {
     // An audit token cannot look up deleted users, so the records name them.
     const formerName = formerActorEmail ? `${formerActorEmail} (deleted)` : isAuditToken ? actorId : null;
@@ -53,11 +61,22 @@ async function listRecords(context: Context, options: Options): Promise<void> {
     USER: await loadUserNames(api, records, userOf),
     PROJECT: ({ subject }) => subject.places?.map(formatPlace).join() ?? subject.projectId,
     OUTCOME: ({ outcome, code }) => code ?? outcome,
-    ACTION: ({ sentence, subject, summary }) =>
-      sentence ? `${sentence.beforeName}${subject.name ?? ''}${sentence.afterName}` : summary,
+    ACTION: (record) => formatAction(record, isCsv ? Infinity : maxKeysInTable),
   });
   if (records.length === 0) out.message('No audit records found.');
-  if (records.length > limit) out.message('There are earlier records. To list them, raise --limit.');
+  if (records.length <= limit) return;
+  // A CSV file is passed on without the messages, so it would be taken for the whole log.
+  if (isCsv) abortCommand('differs', 'Incomplete: there are earlier records. To export all of them, omit --limit.');
+  out.message('There are earlier records. To list them, raise --limit.');
+}
+
+/** The stored summary of a changeset or promotion has only its title, so this adds its configs. */
+function formatAction({ sentence, subject, summary }: AuditRecord, maxKeys: number): string {
+  const action = sentence ? `${sentence.beforeName}${subject.name ?? ''}${sentence.afterName}` : summary;
+  const keys = [...new Set(subject.places?.flatMap(({ configs = [] }) => configs))];
+  if (keys.length === 0) return action;
+  const omitted = keys.length > maxKeys ? ` and ${keys.length - maxKeys} more` : '';
+  return `${action} (configs: ${keys.slice(0, maxKeys).join(', ')}${omitted})`;
 }
 
 const formatPlace = (place: ApiSchemas['AuditPlaceDto']): string =>
@@ -67,9 +86,10 @@ const formatPlace = (place: ApiSchemas['AuditPlaceDto']): string =>
 async function fetchRecords(
   { api, env, projectFlag, currentProject }: Context,
   options: Options,
+  limit: number,
 ): Promise<{ readonly records: readonly AuditRecord[]; readonly isAuditToken: boolean }> {
-  const { limit, user, command, key, production } = options;
-  const filters = { ...parseTimeRange(options), actorId: user, command, configKey: key };
+  const { since, until, user, command, key, production } = options;
+  const filters = { ...parseTimeRange({ since, until }), actorId: user, command, configKey: key };
   const list = (scope: Query) => api.list<AuditRecord>('/v1/audit', { ...filters, ...scope }, limit + 1);
   const me = await api.get<ApiSchemas['MeDto']>('/v1/auth/me').catch((error: unknown) => {
     if (error instanceof ApiError && error.code === 'forbidden') return undefined;

@@ -26,22 +26,26 @@ import { toTimeBounds } from '../../ui/timeline/time-range';
 import { Timeline } from '../../ui/timeline/timeline';
 import type { AuditSearch } from './audit-search';
 import { canShowChanges, RecordedChange } from './recorded-change';
-import { RecordProjects, RecordSummary } from './record-summary';
+import { RecordConfigs, RecordProjects, RecordSummary } from './record-summary';
 import { FilterBar } from '../../ui/timeline/filter-bar';
 import { ConfigFilter, ProjectFilter, SuggestInput, useSyncedText } from '../../ui/timeline/filter-inputs';
 import type { FilterInputProps } from '../../ui/timeline/filter-inputs';
 import { readAuditSearch } from './audit-search';
 
+/** A project's own audit log covers only the current environment. The system audit log includes all of them. */
+function toProjectFilter(projectId: string | undefined, { project, production }: AuditSearch): AuditFilter {
+  if (projectId !== undefined) return { projectId };
+  if (production === 'true') return { project, production: true };
+  return project ? { projectId: project, include: 'environments' } : {};
+}
+
 function toAuditFilter(
   projectId: string | undefined,
-  { who, what, project, config, ...range }: AuditSearch,
+  { who, what, project, config, production, ...range }: AuditSearch,
 ): AuditFilter {
-  const scopeId = projectId ?? project;
   return {
-    ...(scopeId && { projectId: scopeId, ...(config && { configKey: config }) }),
-    // A project's own audit log covers only the current environment. The system audit log's project filter includes all
-    // environments.
-    ...(projectId === undefined && project && { include: 'environments' }),
+    ...toProjectFilter(projectId, { project, production }),
+    ...((projectId ?? project) && config && { configKey: config }),
     ...(who && { actorId: who }),
     ...(what && { command: what }),
     ...toTimeBounds(range),
@@ -143,6 +147,7 @@ function RecordCells({ record, showsProject }: RecordCellsProps) {
             {isOpen ? 'Hide changes' : 'Show changes'}
           </button>
         )}
+        {!isOpen && <RecordConfigs subject={record.subject} />}
         {isOpen && (
           <div>
             <RecordedChange record={record} />
@@ -210,12 +215,27 @@ function AuditFilters({ projectId, search }: AuditFiltersProps) {
   const updateFilters = (next: Partial<Record<keyof AuditSearch, string | undefined>>): void =>
     void navigate({ to: '.', search: readAuditSearch({ ...search, ...next }), replace: true });
   const filteredProjectId = projectId ?? search.project;
+  const isProductionOnly = search.production === 'true';
   return (
     <FilterBar
       label="Filter audit log"
       search={search}
       onChange={updateFilters}
       isInitiallyOpen={Boolean(search.who ?? search.what ?? search.project ?? search.config)}
+      pinned={
+        projectId === undefined && (
+          <div className="filter-toggles">
+            <button
+              type="button"
+              aria-pressed={isProductionOnly}
+              title="Records of production environments, and of changes to who can reach them"
+              onClick={() => updateFilters({ production: isProductionOnly ? '' : 'true' })}
+            >
+              Any production
+            </button>
+          </div>
+        )
+      }
     >
       <ActorFilter projectId={projectId} value={search.who ?? ''} onChange={(who) => updateFilters({ who })} />
       <Select

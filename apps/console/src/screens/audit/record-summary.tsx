@@ -94,6 +94,20 @@ function SubjectLink({
   return children;
 }
 
+const maxConfigs = 5;
+
+/** The configs of a changeset or promotion, whose summary has only its title. */
+export function RecordConfigs({ subject: { places } }: { subject: Subject }) {
+  const keys = [...new Set(places.flatMap(({ configs = [] }) => configs))];
+  if (keys.length === 0) return null;
+  return (
+    <div className="hint">
+      <UserText>{keys.slice(0, maxConfigs).join(', ')}</UserText>
+      {keys.length > maxConfigs && ` and ${keys.length - maxConfigs} more`}
+    </div>
+  );
+}
+
 const maxProjects = 3;
 
 /** The projects and environments that a record affects, which the API calls `places`. */

@@ -2,7 +2,7 @@
 // applied, or of the project IDs if rejected. This file recomputes the hashes and finds each record's projects.
 import { In } from 'typeorm';
 import type { IndexBounds } from '../../storage/consensus/record-lists';
-import type { HashedHistory } from '../../storage/consensus/hashes/hashed-history';
+import type { AffectedProject, HashedHistory } from '../../storage/consensus/hashes/hashed-history';
 import { ChangesetItemEntity } from './tables/changeset-item.entity';
 import { ChangesetEntity } from './tables/changeset.entity';
 import { hashProjectIds, hashChangeset, projectsOf } from './changeset.rules';
@@ -19,8 +19,17 @@ const indexesSql = `SELECT index FROM changesets WHERE index > $1 AND index < $2
   UNION SELECT index FROM changeset_items WHERE index > $1 AND index < $2
   UNION SELECT index FROM refused_changesets WHERE index > $1 AND index < $2 ORDER BY index`;
 
-const projectsByIndexSql = `SELECT DISTINCT index, project_id AS "projectId" FROM changeset_items WHERE index = ANY ($1)
-  UNION SELECT index, project_id FROM refused_changesets WHERE index = ANY ($1) ORDER BY index, "projectId"`;
+/** The keys of a rejected changeset are not stored. */
+const projectsByIndexSql = `SELECT index, project_id AS "projectId", array_agg(key) AS keys
+  FROM changeset_items WHERE index = ANY ($1) GROUP BY index, project_id
+  UNION ALL SELECT index, project_id, NULL FROM refused_changesets WHERE index = ANY ($1)
+  ORDER BY index, "projectId"`;
+
+interface ProjectRow {
+  readonly index: string;
+  readonly projectId: string;
+  readonly keys: readonly string[] | null;
+}
 
 /** Inconsistent rows yield a description instead of a hash, so that the verification fails. */
 function hashOf(
@@ -57,11 +66,13 @@ export const changesetAuditHashes: HashedHistory = {
 
   async findAffectedProjects(transaction, state, caller, indexes) {
     const visibleProjects = projectsVisibleTo(state, caller);
-    const projectsByIndex = new Map<number, readonly string[]>();
-    const rows = await transaction.query<{ index: string; projectId: string }[]>(projectsByIndexSql, [indexes]);
-    for (const { index, projectId } of rows)
-      if (isVisible(visibleProjects, projectId))
-        projectsByIndex.set(Number(index), [...(projectsByIndex.get(Number(index)) ?? []), projectId]);
+    const projectsByIndex = new Map<number, readonly AffectedProject[]>();
+    const rows = await transaction.query<ProjectRow[]>(projectsByIndexSql, [indexes]);
+    for (const { index, projectId, keys } of rows) {
+      if (!isVisible(visibleProjects, projectId)) continue;
+      const project = keys ? { projectId, configs: keys.toSorted() } : { projectId };
+      projectsByIndex.set(Number(index), [...(projectsByIndex.get(Number(index)) ?? []), project]);
+    }
     return projectsByIndex;
   },
 

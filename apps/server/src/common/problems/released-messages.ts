@@ -266,3 +266,18 @@ export const summaryInCurrentWording = (summary: string): string =>
 /** Reads the name from the audit summary of `project.remove@1`, which is in the hash chain and so never changes. */
 export const purgedProjectNameIn = (summary: string): string | undefined =>
   /^remove deleted (?:project|environment) (.*) for good$/s.exec(summary)?.[1];
+
+const withoutTokenName = (summary: string): string => summary.replace(/^with token "(?:[^"\\]|\\.)*": /s, '');
+
+/** Reads the audit summary of `project.delete`. */
+export const deletedEnvironmentNameIn = (summary: string): string | undefined =>
+  /^delete environment (.*)$/s.exec(withoutTokenName(summary))?.[1];
+
+/** Reads the audit summary of `project.update@2`. */
+export function nameBeforeRenameIn(summary: string): string | undefined {
+  const quotedName = /^rename project ("(?:[^"\\]|\\.)*") to /s.exec(withoutTokenName(summary))?.[1];
+  return quotedName === undefined ? undefined : (JSON.parse(quotedName) as string);
+}
+
+/** Reads the audit summary of `project.update@1`, which lists the changed fields without their values. */
+export const mentionsNameChange = (summary: string): boolean => withoutTokenName(summary).startsWith('change name');

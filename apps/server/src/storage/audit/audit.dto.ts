@@ -71,7 +71,9 @@ export class AuditQuery extends PageQuery {
     type: Boolean,
     default: false,
     description:
-      'Only return the records of production environments, including deleted ones. Cannot be combined with `projectId`.',
+      'Only return the records of environments that are or were productions, and the records that can change who ' +
+      'reaches them: those of users, teams and API tokens, and of access to their base projects and linked projects. ' +
+      'For system administrators and audit tokens. Cannot be combined with `projectId`.',
   })
   @IsFlag()
   readonly production?: boolean;
@@ -98,6 +100,13 @@ export class AuditPlaceDto {
     description: 'In the audit log, the name of a deleted project or environment. Only for readers of the whole log.',
   })
   readonly formerName?: string;
+
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['limits'],
+    description: 'In the audit log, the keys of the configs that an applied changeset or promotion changed here.',
+  })
+  readonly configs?: readonly string[];
 }
 
 export class AuditSubjectDto {

@@ -12,7 +12,6 @@ import { AuditRecordEntity } from '../consensus/tables/audit-record.entity';
 import { CommandRegistry } from '../consensus/command.registry';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
-import type { StateView } from '../consensus/state/state';
 import {
   toUpperBound,
   toLowerBound,
@@ -24,89 +23,54 @@ import type { AuditDto, AuditQuery } from './audit.dto';
 import { auditReader } from './audit.permissions';
 import type { ConfigAuditSource } from './config-audit-source';
 import { CONFIG_AUDIT_SOURCE } from './config-audit-source';
+import { toAuditDto, withFormerNames } from './audit-record.presenter';
 import { toConsumerRecord } from './consumer-record';
-import { loadPurgedProjects, ProjectDirectory } from './project-directory';
+import { type KnownProjects, KnownProjectsCache } from './known-projects';
+import { findProductionRecords, type ProductionScope, toProductionScope } from './production-search';
 import { RecordSearch, changesetListsOf } from './record-search';
-import { formatSentence } from './record-sentence';
 import { parseRfc3339 } from './rfc3339';
 
-/** Converts a record to its API format, using the current names of its actor, subject and projects. */
-function toAuditDto(
-  state: StateView,
-  registry: CommandRegistry,
-  record: AuditRecordEntity,
-  changedProjects: readonly string[] = [],
-): AuditDto {
-  const { index, at, actorId, requestId, command, subjectType: type, subjectId: id, projectId, ...outcome } = record;
-  const affectedProjects = (projectId === null ? changedProjects : [projectId]).map((affectedId) => {
-    const { projectName = null, environment = null } = registry.scopeOfProject(state, affectedId) ?? {};
-    return { projectId: affectedId, projectName, environment };
-  });
-  const { projectName, environment } = (projectId !== null && affectedProjects[0]) || {
-    projectName: null,
-    environment: null,
-  };
-  const name = registry.nameOfSubject(state, { type, id }) ?? null;
-  return {
-    index,
-    at,
-    actorId,
-    actorEmail: (actorId && registry.actors.emailOf(state, actorId)) ?? null,
-    requestId,
-    command,
-    subject: {
-      type,
-      id,
-      name,
-      projectId,
-      projectName,
-      environment,
-      places: affectedProjects,
-    },
-    ...outcome,
-    sentence: formatSentence(record, name),
-  };
-}
-
-/** Adds the names of a record's deleted user and projects. */
-function withFormerNames(record: AuditDto, formerActorEmail: string | undefined, projects: ProjectDirectory): AuditDto {
-  const places = record.subject.places.map((place) => ({
-    ...place,
-    formerName: projects.formerNameOf(place.projectId),
-  }));
-  return { ...record, formerActorEmail, subject: { ...record.subject, places } };
-}
-
-interface SearchScope {
-  /** `[undefined]` for all actors. */
-  readonly actorIds: readonly (string | undefined)[];
+interface ProjectSelection {
   /** `[undefined]` for all projects. */
   readonly projectIds: readonly (string | undefined)[];
+  /** Set if the projects are productions, and the changes of access to them are requested too. */
+  readonly production?: ProductionScope;
+}
+
+interface SearchScope extends ProjectSelection {
+  /** Undefined for all actors. */
+  readonly actorIds: readonly string[] | undefined;
 }
 
 @Injectable()
 export class AuditService {
+  readonly #knownProjects: KnownProjectsCache;
+
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
     private readonly registry: CommandRegistry,
     @Inject(CONFIG_AUDIT_SOURCE) private readonly configs: ConfigAuditSource,
     @Inject(SETTINGS) private readonly settings: Settings,
-  ) {}
+  ) {
+    this.#knownProjects = new KnownProjectsCache(consensus, history, registry);
+  }
 
   /** Lists records newest first. Records written after the first page was read do not appear on later pages. */
   async list(query: AuditQuery, context: RequestContext): Promise<Page<AuditDto>> {
-    const filter = { ...query, actorIds: this.#actorIdsOf(query.actorId, context) };
-    const directory = this.#canRead(undefined, context) ? await this.#loadProjects(context) : undefined;
-    const projectIds = this.#projectsOf(query, directory, context);
+    // Read the index first, so that the known projects include every project that the records can name.
+    const newestIndex = Math.min(maxIndexForCursor(query.cursor), this.consensus.appliedIndex);
+    const actorIds = this.#actorIdsOf(query.actorId, context);
+    const known = this.#canRead(undefined, context) ? await this.#knownProjects.get(context.deadline) : undefined;
+    const scope: SearchScope = { actorIds, ...this.#projectsOf(query, known, context) };
+    const { projectIds } = scope;
     requireKnownCommand(query.command, this.registry.commands);
     requireKnownConfig(query, (key) =>
       projectIds.some((projectId = '') => this.configs.mayHaveRecords(this.consensus.state, { projectId, key })),
     );
-    const newestIndex = Math.min(maxIndexForCursor(query.cursor), this.consensus.appliedIndex);
     const { records, changedProjects } = await this.history.at(newestIndex, context.deadline, async (transaction) => {
-      const range = await findIndexRange(transaction.getRepository(AuditRecordEntity), filter, newestIndex);
-      const stored = range ? await this.#find(transaction, { ...filter, projectIds }, range, context) : [];
+      const range = await findIndexRange(transaction.getRepository(AuditRecordEntity), query, newestIndex);
+      const stored = range ? await this.#find(transaction, query, scope, range, context) : [];
       const records = await this.#hideOwnerDetails(transaction, stored, projectIds, context);
       const indexes = records.flatMap(({ index, projectId }) => (projectId === null ? index : []));
       const { hashedHistory } = this.registry;
@@ -122,36 +86,23 @@ export class AuditService {
     const { state } = this.consensus;
     const toDto = (record: AuditRecordEntity): AuditDto => {
       const dto = toAuditDto(state, this.registry, record, changedProjects?.get(record.index));
-      if (!directory) return dto;
-      return withFormerNames(dto, this.registry.actors.formerEmailOf(state, record.actorId ?? ''), directory);
+      if (!known) return dto;
+      return withFormerNames(dto, this.registry.actors.formerEmailOf(state, record.actorId ?? ''), known.directory);
     };
     return toPage(records, limits, toDto, ({ index }) => [index]);
   }
 
-  async #loadProjects({ deadline }: RequestContext): Promise<ProjectDirectory> {
-    const { state, appliedIndex } = this.consensus;
-    const stored = this.registry.listProjects(state);
-    return new ProjectDirectory([...(await this.history.at(appliedIndex, deadline, loadPurgedProjects)), ...stored]);
-  }
-
-  /**
-   * Returns the filter's project, plus its environments if requested. Returns `[undefined]` if there is no project
-   * filter.
-   */
-  #projectsOf(
-    query: AuditQuery,
-    directory: ProjectDirectory | undefined,
-    context: RequestContext,
-  ): SearchScope['projectIds'] {
+  /** `known` is undefined unless the caller may read the whole log. */
+  #projectsOf(query: AuditQuery, known: KnownProjects | undefined, context: RequestContext): ProjectSelection {
     const { projectId, include, project, production } = query;
     if (project !== undefined || production) {
-      if (directory && projectId === undefined) return directory.select(query);
+      if (known && projectId === undefined) return selectProjects(query, known);
       const message = 'cannot be combined with project or production';
       reject('validation-failed', { errors: [{ parameter: 'projectId', message }] });
     }
-    if (projectId === undefined || include === undefined) return [projectId];
-    const { state } = this.consensus;
-    return [projectId, ...this.registry.environmentIdsOf(state, projectId).filter((id) => this.#canRead(id, context))];
+    if (projectId === undefined || include === undefined) return { projectIds: [projectId] };
+    const environmentIds = this.registry.environmentIdsOf(this.consensus.state, projectId);
+    return { projectIds: [projectId, ...environmentIds.filter((id) => this.#canRead(id, context))] };
   }
 
   /** A consumer's log includes the owner's changes of its copies. Only readers of the owner's log see them as stored. */
@@ -183,7 +134,8 @@ export class AuditService {
 
   /** The filter accepts an email address or an ID. An erased user can be found only by ID. */
   #actorIdsOf(actor: string | undefined, context: RequestContext): SearchScope['actorIds'] {
-    if (!actor?.includes('@')) return [actor];
+    if (actor === undefined) return undefined;
+    if (!actor.includes('@')) return [actor];
     const ids = this.registry.actors.idsOf(this.consensus.state, actor);
     // Only system administrators may learn which addresses have accounts. For other callers, an unknown address just
     // matches no records.
@@ -192,29 +144,52 @@ export class AuditService {
     return reject('validation-failed', { errors: [{ parameter: 'actorId', message }] });
   }
 
-  /** Returns the matching records, newest first. */
+  /** Returns the matching records, newest first, and one more than the limit if there is one. */
   async #find(
     transaction: EntityManager,
-    { projectIds, configKey, actorIds, command, limit }: AuditQuery & SearchScope,
+    { configKey, command, limit: pageLimit }: AuditQuery,
+    { projectIds, production, actorIds }: SearchScope,
     [first, last]: readonly [number, number],
     reader: RequestContext,
   ): Promise<readonly AuditRecordEntity[]> {
     const commands = command === undefined ? undefined : expandCommandFilter(command, this.registry.commands);
-    const search = new RecordSearch(transaction, { after: first - 1, below: last + 1 }, limit + 1);
+    const range = { after: first - 1, below: last + 1 };
+    const limit = pageLimit + 1;
+    if (production) {
+      const filter = { actorIds, commands, range, limit };
+      return loadRecords(transaction, await findProductionRecords(transaction, production, filter));
+    }
+    const search = new RecordSearch(transaction, range, limit);
     const { state } = this.consensus;
     // Deduplicate, because one changeset may have changed several of these projects.
     const matchingIndexes = new Set<number>();
     const filters = projectIds.flatMap((projectId) =>
-      actorIds.map((actorId) => ({ projectId, configKey, actorId, commands })),
+      (actorIds ?? [undefined]).map((actorId) => ({ projectId, configKey, actorId, commands })),
     );
     for (const filter of filters) {
       const changesetLists = changesetListsOf(this.registry.hashedHistory, state, filter, reader);
       for (const index of await search.find(filter, this.configs, changesetLists)) matchingIndexes.add(index);
     }
-    const indexes = [...matchingIndexes].sort((a, b) => b - a).slice(0, limit + 1);
-    const records = indexes.length === 0 ? [] : await transaction.findBy(AuditRecordEntity, { index: In(indexes) });
-    return records.sort((a, b) => b.index - a.index);
+    return loadRecords(transaction, [...matchingIndexes].sort((a, b) => b - a).slice(0, limit));
   }
+}
+
+/** Resolves the filters `project` and `production`. */
+function selectProjects(query: AuditQuery, known: KnownProjects): ProjectSelection {
+  const { directory, sharingPairs, allProductions } = known;
+  if (query.project === undefined) return { projectIds: allProductions.productionIds, production: allProductions };
+  const projectIds = directory.select(query);
+  // Changes of access are not records of a config.
+  if (!query.production || query.configKey !== undefined) return { projectIds };
+  return { projectIds, production: toProductionScope(projectIds, sharingPairs, directory) };
+}
+
+async function loadRecords(
+  transaction: EntityManager,
+  indexes: readonly number[],
+): Promise<readonly AuditRecordEntity[]> {
+  const records = indexes.length === 0 ? [] : await transaction.findBy(AuditRecordEntity, { index: In(indexes) });
+  return records.sort((a, b) => b.index - a.index);
 }
 
 /**

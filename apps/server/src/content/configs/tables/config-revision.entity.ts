@@ -13,6 +13,7 @@ export type RevisionOperation = 'create' | 'update' | 'rollback' | 'delete';
 @Index('config_revisions_deleted', ['projectId', 'key', 'modIndex'], { where: "operation = 'delete'" })
 @Index('config_revisions_later', ['projectId', 'key', 'modIndex'], { where: 'version > 1000' })
 @Index('config_revisions_copies', ['projectId', 'modIndex'], { where: 'source_project_id IS NOT NULL' })
+@Index('config_revisions_copies_by_index', ['modIndex'], { where: 'source_project_id IS NOT NULL' })
 @Index('config_revisions_by_source', ['sourceProjectId', 'key', 'sourceVersion'], {
   where: 'source_project_id IS NOT NULL',
 })

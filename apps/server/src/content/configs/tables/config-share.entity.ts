@@ -30,6 +30,7 @@ export class ConfigShareEntity {
 
 /** An audit record names one project. This row lists it in the audit log of the other one too. */
 @Entity({ name: 'share_records', comment: 'The second project of each audit record of a share or link; append-only.' })
+@Index('share_records_by_index', ['index'])
 export class ShareRecordEntity {
   @PrimaryColumn({ name: 'project_id', type: 'text' })
   readonly projectId: string;

@@ -10,6 +10,12 @@ export interface AuditLogReader {
   readonly caller: Caller;
 }
 
+export interface AffectedProject {
+  readonly projectId: string;
+  /** The keys of the configs that the command changed there. Absent if it was rejected. */
+  readonly configs?: readonly string[];
+}
+
 /** A feature's history rows whose hash is embedded in an audit record, so that changing them breaks the audit chain. */
 export interface HashedHistory {
   /** Returns the hash embedded in this record, if any. */
@@ -25,7 +31,7 @@ export interface HashedHistory {
     state: StateView,
     caller: Caller,
     indexes: readonly number[],
-  ): Promise<ReadonlyMap<number, readonly string[]>>;
+  ): Promise<ReadonlyMap<number, readonly AffectedProject[]>>;
   /**
    * Returns the lists of audit records that name the project only in their history rows. Omits records that the reader
    * may not see.
