@@ -3,6 +3,7 @@ import { createProject } from '../../apps/server/src/access/projects/commands/cr
 import { hardDeleteProject } from '../../apps/server/src/access/projects/commands/hard-delete-project.command';
 import { updateProject, updateProjectV2 } from '../../apps/server/src/access/projects/commands/update-project.command';
 import { environments } from '../../apps/server/src/access/projects/projects.table';
+import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
 import { deleteProjectV3 } from '../../apps/server/src/changes/change-requests/commands/delete-project.command';
 import { restoreProjectV2 } from '../../apps/server/src/changes/change-requests/commands/restore-project.command';
 import { createEnvironment } from '../../apps/server/src/changes/environments/commands/create-environment.command';
@@ -22,7 +23,7 @@ import { generatorFor } from './proposal-generator';
 import { commandRunner } from './protected-project';
 import { frequentRemovalGenerators } from './removal-generators';
 import { sharesConfigs } from './share-generators';
-import { aStorableNode, type ExportProduction } from './stored-export';
+import { aStorableNode, auditorId, type ExportProduction } from './stored-export';
 
 /**
  * Adds productions that can be deleted, because they are unprotected. One links a config of `platform/staging`, so that
@@ -75,6 +76,15 @@ const hardDeletion = generatorFor(hardDeleteProject, (context) => {
   return sharesConfigs(context.state, payload.projectId) ? { ...payload, projectId: 'nothing' } : payload;
 });
 
+/** The auditor must not be demoted, suspended or deleted before the export. */
+const sparingAuditor =
+  (generate: ProposalGenerator): ProposalGenerator =>
+  (context) => {
+    const proposal = generate(context);
+    const isAboutAuditor = 'userId' in proposal.payload && proposal.payload.userId === auditorId;
+    return isAboutAuditor ? { ...proposal, payload: { ...proposal.payload, userId: 'nothing' } } : proposal;
+  };
+
 /** All commands, mostly from system administrators, so that many are applied. */
 const choices = [
   ...weightedGenerators,
@@ -82,7 +92,7 @@ const choices = [
   ...repeat(4, accountGenerators),
   ...repeat(15, lifecycleGenerators),
   ...repeat(3, [hardDeletion, ...frequentRemovalGenerators]),
-];
+].map(sparingAuditor);
 
 async function findOmission(
   exportProduction: ExportProduction,
@@ -112,6 +122,8 @@ async function runOnce(seed: number): Promise<RunResult> {
   try {
     await setUpCompany(node);
     await addUnprotectedProductions(node);
+    const auditor = { userId: auditorId, email: 'auditor@example.com', name: null, passwordHash: 'hash' };
+    await commandRunner(node, 'auditor')(createUser, { ...auditor, isAdmin: true });
     const setUpLength = node.log.length;
     await playRandomly(node, choices, seed);
     const changes = await findProductionChanges(node.log);

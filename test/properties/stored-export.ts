@@ -1,5 +1,4 @@
 import type { DataSource } from 'typeorm';
-import { users } from '../../apps/server/src/access/users/users.table';
 import { Deadline } from '../../apps/server/src/common/deadline';
 import type { RequestContext } from '../../apps/server/src/common/http/request-context';
 import type { Settings } from '../../apps/server/src/common/settings/settings';
@@ -19,6 +18,9 @@ import { ProposingNode } from '../support/storage/proposing-node';
 
 /** Returns the log indexes in the export of one production, or of all of them. */
 export type ExportProduction = (productionId?: string) => Promise<ReadonlySet<number>>;
+
+/** The system administrator who reads the export. */
+export const auditorId = 'auditor';
 
 /** Small, so that every export has several pages. */
 const pageSize = 40;
@@ -47,8 +49,7 @@ function exporterOf(dataSource: DataSource, { state, position, registry }: State
   const history = new History(consensus, { dataSource } as NodeDatabase);
   const settings = { maxResponseBytes: 1024 ** 2 } as Settings;
   const audit = new AuditService(consensus, history, registry, configAuditLookup, settings);
-  const administrator = [...state.of(users).all()].find(({ isAdmin }) => isAdmin);
-  const context = { actorId: administrator?.id, deadline: Deadline.after(600_000) } as RequestContext;
+  const context = { actorId: auditorId, deadline: Deadline.after(600_000) } as RequestContext;
   return async (project) => {
     const indexes = new Set<number>();
     let cursor: string | undefined;
