@@ -41,6 +41,7 @@ const ignoredFields: readonly {
     fields: /^items\.(key|version|operation)$/,
     reason: 'these recordings have the last key of a changeset instead of the first',
   },
+  { path: /^\/ready/, fields: /^cluster(Id|Version)$/, reason: 'a restore changes the ID, and an upgrade the version' },
   { path: /^\/ready/, fields: /^checks\.\w+\.detail$/, reason: 'it is human-readable text' },
   {
     path: /\/configs\/large\/diff/,
