@@ -24,12 +24,19 @@ export const toStoredTokens = ({ accessToken, refreshToken, expiresIn }: TokenPa
   expiresAt: Date.now() + expiresIn * 1_000,
 });
 
+/** A shell that has set `CG_URL` for an SDK or the agent may list several nodes there. */
+export function requireSingleUrl(url: string): void {
+  if (/,\s*https?:/i.test(url))
+    abortCommand('failed', 'This command takes one URL, not a list. Set CG_URL to any node, or to a load balancer.');
+}
+
 /**
  * Authenticates with `CG_TOKEN` and `CG_URL` if they are set, and otherwise with the profile's stored session. A token
  * is only sent to the server that issued it.
  */
 export function resolveAccess(env: NodeJS.ProcessEnv, sessions: SessionStore, profile: string): Credentials {
   const { CG_URL: url, CG_TOKEN: token } = env;
+  if (url) requireSingleUrl(url);
   if (url && !/^https?:\/\/[^/]/i.test(url))
     abortCommand('failed', 'CG_URL must start with http:// or https://, for example https://config.example.com.');
   if (token) {

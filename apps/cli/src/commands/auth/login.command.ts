@@ -4,7 +4,7 @@ import { defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import type { Server } from '../../api/send-request';
 import { sendRequest } from '../../api/send-request';
-import { parseTokens, resolveServer, toStoredTokens } from '../../api/access';
+import { parseTokens, requireSingleUrl, resolveServer, toStoredTokens } from '../../api/access';
 import { promptFor, readLine } from '../../terminal/prompt';
 import { hasBrowser } from './browser';
 import type { NewLogin } from './browser-login';
@@ -35,6 +35,7 @@ export const loginCommand = (): Command =>
         const { out, sessions, profile, env, projectFlag } = context;
         const url = input ?? (env['CG_URL'] || sessions.get(profile)?.url);
         if (!url) abortCommand('failed', 'Specify the server URL: cg login https://config.example.com');
+        requireSingleUrl(url);
         if (!/^https?:\/\/[^/]/i.test(url) || !URL.canParse(url))
           abortCommand('failed', `The URL must start with http:// or https://. Did you mean ${guessUrl(url)}?`);
         if (isInsecure(url))
