@@ -131,7 +131,7 @@ export class Scenario {
     for (const project of this.model.projects)
       if (project.isProtected) await this.send('root', 'DELETE', `${this.pathOf(project)}/protection`);
     for (const project of this.model.projects.filter(({ base }) => !base))
-      await this.call('root', 'DELETE', `${this.pathOf(project)}?include=environments`);
+      await this.call('root', 'DELETE', `${this.pathOf(project)}?include=environments&accept=deletes-followed-config`);
     for (const project of this.model.allProjects) await this.instances.disconnect(project);
   }
 

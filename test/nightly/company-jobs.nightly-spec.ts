@@ -185,7 +185,7 @@ describe('a company of 25 services and 5 teams, in which each person has only th
     'tells an auditor who changed production and who can, with one token and two commands',
     async () => {
       await succeed('root', 'protect', `${retiredService}/production`, '--lift');
-      await succeed('root', 'project', 'delete', retiredService, '--yes');
+      await succeed('root', 'project', 'delete', retiredService, '--yes', '--accept', 'deletes-followed-config');
       await succeed('linus', 'token', 'create', 'deploy', '--role', 'editor', '-p', ownService);
       accessTokens.set('auditor', (await succeed('root', 'token', 'create', 'annual', '--audit')).trim());
 

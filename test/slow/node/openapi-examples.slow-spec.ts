@@ -53,7 +53,9 @@ async function addTeam(): Promise<void> {
 }
 
 async function deleteConfig(): Promise<void> {
-  await world.asAdmin('delete', `/v1/projects/${scene.project.id}/configs/database.primary`).expect(204);
+  await world
+    .asAdmin('delete', `/v1/projects/${scene.project.id}/configs/database.primary?accept=deletes-followed-config`)
+    .expect(204);
 }
 
 async function addEnvironments(): Promise<void> {
