@@ -49,8 +49,6 @@ export class ScriptedNode {
   /** The index in ETags, if it differs from `index`. A real node uses the index of the project's last change. */
   etagIndex: number | undefined;
   ageMs = 0;
-  /** If true, every read gets 503, whatever the mode does with streams. */
-  failsReads = false;
   readonly configs = new Map<string, { version: number; content: string }>();
   /** The configs whose secrets this node cannot decrypt. */
   readonly undecryptable = new Set<string>();
@@ -186,7 +184,6 @@ export class ScriptedNode {
     const isStream = url.startsWith('/v1/watch');
     if (this.acceptedKey !== null && headers['x-api-key'] !== this.acceptedKey)
       return this.#sendProblem(response, 401, 'invalid-api-key');
-    if (this.failsReads && !isStream) return this.#sendProblem(response, 503, 'no-leader');
     if (this.undecryptable.size > 0) return this.#handleUndecryptable(request, response);
     switch (this.mode) {
       case 'frozen':

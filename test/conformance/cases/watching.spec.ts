@@ -176,18 +176,19 @@ describe('an outage', () => {
   async function measureTimeUntilWarning(): Promise<number> {
     const [startedAt, earlierWarnings] = [now(), await warningCount()];
     node.endStreams();
-    await advanceUntil(async () => (await warningCount()) > earlierWarnings, 2_000);
+    await advance(55_000);
+    await advanceUntil(async () => (await warningCount()) > earlierWarnings, 1_000);
     return now() - startedAt;
   }
 
   it.each(['partitioned', 'resetting', 'buffered', 'closing'] as const)(
-    'causes a warning after a minute while the node is %s',
+    'causes a warning in its second minute while the node is %s',
     async (mode) => {
       await sdk.connect();
       node.mode = mode;
-      // Without this, the client would poll a node whose streams fail, and so end the outage.
-      node.failsReads = true;
-      expect(await measureTimeUntilWarning()).toBeGreaterThanOrEqual(60_000);
+      const elapsedMs = await measureTimeUntilWarning();
+      expect(elapsedMs).toBeGreaterThanOrEqual(60_000);
+      expect(elapsedMs).toBeLessThan(120_000);
       expect(await sdk.get('a')).toBe(1);
     },
   );
