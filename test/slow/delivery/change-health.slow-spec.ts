@@ -182,6 +182,21 @@ it('remembers the pending configs and the baseline of a process that has ended, 
   ]);
 });
 
+it('blames a rotation for harm through a config that the activity feed does not preview', async () => {
+  const { world, fixture } = suite;
+  const putSecret = (value: string) => world.asAdmin('put', fixture.path('secrets/db')).send({ value }).expect(200);
+  const content = { password: { $secret: 'db' } };
+  await putSecret('before the rotation');
+  for (const key of ['a', 'b', 'c', 'd', 'e', 'z']) await fixture.create(key, content);
+  skipSeconds(660);
+  const reporter = await suite.connect({ instance: 'a', keys: 'z' });
+  const index = Number((await putSecret('a wrong password')).headers['x-config-index']);
+  await suite.run(0, 'bad');
+  await eventually(() => reporter.window?.change.index === index);
+  await suite.run(30, 'bad');
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'worse' });
+});
+
 it('rolls a window over under constant changes, with few log entries, and drops it with its project', async () => {
   const { world, fixture } = suite;
   const reporter = await suite.connect({ instance: 'a' });

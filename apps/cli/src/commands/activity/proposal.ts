@@ -32,6 +32,8 @@ interface ProposalOptions {
   readonly batches?: readonly Proposal[];
   /** Asks the server for the next batch: the one after the given item, or else what is left to do now. */
   readonly proposeRest?: (after?: Proposal['items'][number]) => Promise<Proposal>;
+  /** `proposeRest` can also continue after an item that was applied, so the server need not check the earlier ones again. */
+  readonly isSortedByKey?: true;
   /** The proposal only replaces values, so a change request gets patches instead of whole documents. */
   readonly isReplacement?: true;
   /** Each project that requires stages gets its own change request. */
@@ -132,7 +134,10 @@ export async function applyProposal(
         counts[await submitBatch(context, options, plan, batch)] += validItemsOf(batch).length;
       if (counts.changed > changedBefore) await reportStoppedSchedules(context, round.preview);
       const continues: boolean = round.hasMore && counts.changed > changedBefore;
-      round = continues && proposeRest ? withoutSeen(await proposeRest(), rounds) : undefined;
+      round =
+        continues && proposeRest
+          ? withoutSeen(await proposeRest(plan.isSortedByKey && round.items.at(-1)), rounds)
+          : undefined;
     }
   } catch (error) {
     if (counts.requested > 0)

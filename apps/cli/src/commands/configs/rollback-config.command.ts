@@ -196,6 +196,7 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
     title,
     proposal,
     proposeRest: propose,
+    isSortedByKey: true,
     isRollback: true,
     needsConfirmation: needsYes,
     emptyMessage,

@@ -20,7 +20,7 @@ import type { ChangesetResponse } from '../changesets/changeset-history';
 import { ChangesetWriter } from '../changesets/changeset-writer';
 import type { ChangesetInput } from '../changesets/changeset-writer';
 import type { DryRunResponse } from './changesets.service';
-import type { SimulatedItem, DryRunItem } from '../changesets/dry-run-item';
+import type { SimulatedItem, DryRunItem, SizedDryRunItem } from '../changesets/dry-run-item';
 import { errorsAt } from '../changesets/item-errors';
 import { asItemRejection } from '../changesets/map-items';
 import { inBatches, withEventLoopBreaks, batchLengths, peakGrowth, sumByBatch } from '../changesets/series-batches';
@@ -28,7 +28,7 @@ import type { ChangeInputs } from '../changesets/series-batches';
 import { SeriesCommands } from './series-commands';
 import { termsOf, WriteWarnings } from '../../content/write-gate/write-warnings';
 import type { Submission } from '../../content/write-gate/warning-source';
-import type { WriteInspection } from '../../content/write-gate/write-inspection';
+import { type WriteInspection, isFullBatch } from '../../content/write-gate/write-inspection';
 import { toCheckedWrite } from '../changesets/dry-run-item';
 
 export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' | 'previewedRequest' | 'reads'> {
@@ -135,15 +135,21 @@ export class ChangesetSeries {
     const growths: number[] = [];
     const submission = { ...submissionOf(input), changeRequest: input.previewedRequest, isDryRun: true };
     const inspection = this.#inspect(submission, context);
+    const batch: SizedDryRunItem[] = [];
+    const finishBatch = async (): Promise<void> => {
+      results.push(...(await this.writer.addWarnings(batch.splice(0), this.#withFreshDeadline(context))));
+    };
     for await (const [item, pointer] of withPointers(input)) {
       const simulation = this.#simulate(input, item, context);
       const result = await this.writer.dryRunOne(item, pointer, budget, this.#withFreshDeadline(context), simulation);
       const diffFits = result.item.changes.text === '[]' || budget.trySpend(result.item.changes);
-      results.push(diffFits ? result.item : withoutValues(result.item));
+      batch.push(diffFits ? result : { ...result, item: withoutValues(result.item) });
       sizes.push(result.bytes);
       growths.push(result.write ? configGrowthBytes(this.consensus.state, item, result.write.after) : 0);
       if (result.write) await inspection.add(result.write);
+      if (isFullBatch(batch.map(({ write }) => write?.after))) await finishBatch();
     }
+    await finishBatch();
     const { lengths } = this.#planWithinBudget(input, sizes, growths);
     await recordWarnings(input, inspection, submission, context);
     const { title, note } = input;

@@ -81,7 +81,7 @@ function submissionOf(input: IntentInput & Pick<ChangesetInput, 'undo' | 'isRoll
 /**
  * Writes or previews a changeset. One rejection lists all errors, with pointers such as `/items/3/content/port`.
  * - `write` validates the items (`prepare`), adds the metadata (`preparePayload`) and proposes one log entry.
- * - `dryRun` computes each item's new content (`simulate`), then adds the diff and warnings (`dryRunOne`).
+ * - `dryRun` computes each item's new content (`simulate`), its diff (`dryRunOne`), and the warnings (`addWarnings`).
  * Both start over on `schema-changed`, which means that a schema or a patched config changed during validation.
  */
 @Injectable()
@@ -172,7 +172,7 @@ export class ChangesetWriter {
     const { items } = input;
     enforceChangesetLimits(items.length);
     tryEach(items, (item) => this.#requireRole(item, context));
-    const results: DryRunItem[] = [];
+    const results: SizedDryRunItem[] = [];
     const writes: CheckedWrite[] = [];
     let bytes = 0;
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
@@ -183,7 +183,7 @@ export class ChangesetWriter {
       budget.spend(result.item.changes);
       bytes += result.bytes;
       enforceChangesetLimits(items.length, bytes);
-      results.push(result.item);
+      results.push(result);
       if (result.write) writes.push(result.write);
       await setImmediate();
     }
@@ -193,18 +193,37 @@ export class ChangesetWriter {
     enforceCopyLimits(this.consensus.state, changedConfigs);
     const growthBytes = (input.earlierGrowthBytes ?? 0) + this.#growthOf(writes, submissionOf(input));
     this.consensus.budget.require(growthBytes);
+    const dryRunItems = await this.addWarnings(results, context);
     await this.warnings.check(
       writes,
       { ...submissionOf(input), changeRequest: input.previewedRequest, isDryRun: true },
       context,
     );
-    return { items: results, growthBytes };
+    return { items: dryRunItems, growthBytes };
   }
 
   /** Returns the memory for which the budget could refuse the writes. */
   #growthOf(writes: readonly CheckedWrite[], { isRollback }: Submission): number {
     if (isRollback || writes.every(({ targetVersion, planned }) => targetVersion !== undefined || planned)) return 0;
     return writes.reduce((sum, write) => sum + configGrowthBytes(this.consensus.state, write, write.after), 0);
+  }
+
+  /** Completes the results of `dryRunOne` with the warnings that need the database, which it queries once for all. */
+  async addWarnings(results: readonly SizedDryRunItem[], context: RequestContext): Promise<readonly DryRunItem[]> {
+    const changes = results.flatMap(({ item, write, isPatch = false }) =>
+      write && item.version !== item.previousVersion ? { write, isPatch } : [],
+    );
+    if (changes.length === 0) return results.map(({ item }) => item);
+    const requestsByWrite = await this.pending.findAffected(
+      changes.map(({ write }) => write),
+      context,
+    );
+    const expiryWarningsByWrite = await this.expiryWarnings.find(changes, context);
+    return results.map(({ item, write }) => {
+      const affectedRequests = write && requestsByWrite.get(write);
+      const expiryWarnings = write && expiryWarningsByWrite.get(write);
+      return { ...item, ...(affectedRequests && { affectedRequests }), ...(expiryWarnings && { expiryWarnings }) };
+    });
   }
 
   #contentsOf(item: ChangesetItem): Pick<SimulatedItem, 'currentContent' | 'content' | 'writtenPaths'> {
@@ -298,10 +317,8 @@ export class ChangesetWriter {
       const isNoOp = version === previousVersion;
       const write = toCheckedWrite(item, simulated);
       if (isNoOp) return { bytes, write, item: result };
-      const affectedRequests = await this.pending.affectedBy(item, currentContent, content, context);
-      const expiryWarnings = await this.expiryWarnings.find(write, item.operation, context);
       const springWarnings = await this.#findSpringWarnings(key, content, budget, context);
-      return { bytes, write, item: { ...result, ...affectedRequests, ...expiryWarnings, ...springWarnings } };
+      return { bytes, write, isPatch: item.operation === 'patch', item: { ...result, ...springWarnings } };
     } catch (error) {
       const rejection = asItemRejection(error);
       // The simulation ran out of attempts, which is not an error of the item.

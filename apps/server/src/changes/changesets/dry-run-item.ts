@@ -50,6 +50,7 @@ export interface SizedDryRunItem {
   readonly bytes: number;
   /** Undefined if the item is invalid. */
   readonly write?: CheckedWrite;
+  readonly isPatch?: boolean;
 }
 
 export function toCheckedWrite(

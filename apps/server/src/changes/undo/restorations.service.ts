@@ -14,7 +14,7 @@ import { TimeSlicer } from '../../common/time-slicer';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
 import { findCopy, isCopy } from '../../content/configs/copies/copy.rules';
-import { configs, configTombstones } from '../../content/configs/tables/configs.table';
+import { configs, configTombstones, removedVersions } from '../../content/configs/tables/configs.table';
 import { HistoricalConfigs } from '../../content/configs/point-in-time/historical-configs';
 import { take, listKeysAt, classifyKeyAt, joinByKey } from '../../content/configs/point-in-time/historical-keys';
 import type { HistoricalKey, ProjectAtTime } from '../../content/configs/point-in-time/historical-keys';
@@ -142,6 +142,8 @@ export class RestorationsService {
     changedKeyBatches: Iterable<readonly ChangedKey[]>,
     context: RequestContext,
   ): Promise<readonly string[]> {
+    const [anyRemoval] = this.consensus.state.of(removedVersions).list('byProject', [project.projectId]);
+    if (!anyRemoval) return [];
     const rangesOf = (key: string) => removedRangesOf(this.consensus.state, { projectId: project.projectId, key });
     const removedKeys: string[] = [];
     const slicer = new TimeSlicer();

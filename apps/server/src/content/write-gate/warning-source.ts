@@ -63,6 +63,8 @@ export interface ConfigWarningSource extends SourceMetadata {
 
 /** A rule about several configs together. It gets the writes that it applies to, and the names of all. */
 export interface ChangeWarningSource extends SourceMetadata {
+  /** Set if it takes several writes only to save queries. A large change is then checked in batches. */
+  readonly allowsBatches?: true;
   findInChange(
     writes: readonly CheckedWrite[],
     scope: WarningScope,

@@ -94,7 +94,7 @@ export class ActivityService {
         : findNewestChanges(transaction, filter));
       const indexes = locations.map(({ index }) => index);
       const origins = await loadChangeOrigins(transaction, indexes, visibleProjects);
-      const applied = await loadAppliedChanges(transaction, locations, projectIds);
+      const applied = await loadAppliedChanges(transaction, locations, filter);
       return (await withCopies(transaction, applied, { projectIds, consumerIds })).map((change) => ({
         ...change,
         ...selectItems(change, visibleProjects, isRequested),
@@ -179,6 +179,7 @@ export class ActivityService {
     } = change;
     const { state } = this.consensus;
     const projectIds = [...new Set(visibleItems.map(({ projectId }) => projectId))];
+    const configCount = visibleItems.length + change.omittedCount;
     const hasCopies = items.some(isCopy);
     // A changeset belongs to the projects of its own items, so a consumer can neither open it nor see its title.
     const ownChangeset = visibleItems.every(isCopy) ? null : changeset;
@@ -187,6 +188,7 @@ export class ActivityService {
       !hasCopies &&
       !change.isKeptCopy &&
       visibleItems.length === items.length &&
+      change.omittedCount === 0 &&
       !isUndone &&
       !change.rotatedSecret &&
       !items.some((item) => needsRemovedContent(state, item));
@@ -205,12 +207,12 @@ export class ActivityService {
         const { projectName = null, environment = null } = findProjectLabel(state, projectId) ?? {};
         return { projectId, projectName, environment };
       }),
-      configs: visibleItems.length,
+      configs: configCount,
       items: differences.items,
       revertedBy,
       isUndone,
       isPartlyUndone: change.isPartlyUndone,
-      hasMore: differences.hasMore || visibleItems.length > previewItems.length,
+      hasMore: differences.hasMore || configCount > previewItems.length,
       undo: canUndo ? describeUndo(state, context, items, new Date(this.consensus.now).toISOString()) : null,
       ...(change.isKeptCopy && { isKeptCopy: true }),
       ...(change.rotatedSecret && {

@@ -2,7 +2,8 @@ import type { EntityManager } from 'typeorm';
 import { loadChangesets } from '../../changes/changesets/changeset-history';
 import type { AppliedItem } from '../../changes/changesets/changeset-payload';
 import { joinAdjacentRevisions, loadUndoStatus, restoredBySql } from '../../changes/changesets/undo-status';
-import type { ChangeLocation } from './newest-changes';
+import { maxPreviewChanges } from '../../content/configs/diff/diff-preview';
+import type { ChangeFilter, ChangeLocation } from './newest-changes';
 
 /** The source is set for a copy of a shared config. */
 export interface ChangedConfig extends AppliedItem {
@@ -30,11 +31,18 @@ export interface AppliedChange {
   readonly isPartlyUndone: boolean;
   /** Excludes no-op items. */
   readonly items: readonly ChangedConfig[];
+  /** The number of further configs that a rotation changed. They are in the project of `items`, and are not copies. */
+  readonly omittedCount: number;
 }
+
+/** The range and the order make PostgreSQL use the index, even if it expects a scan to find a few rows sooner. */
+const revisionsOfEntrySql = (condition: string): string => `SELECT * FROM config_revisions
+  WHERE project_id = requested.project_id AND mod_index BETWEEN requested.mod_index AND requested.mod_index AND ${condition}
+  ORDER BY mod_index`;
 
 /**
  * Loads the revisions of log entries that are not changesets. Such an entry changes either one config or all configs
- * that reference a rotated secret.
+ * that reference a rotated secret. Of those, it loads the copies, the config with the key $3, and enough for a preview.
  */
 const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, revision.operation, revision.version, revision.mod_index AS index, revision.note,
     revision.source_project_id AS "sourceProjectId", revision.source_version AS "sourceVersion",
@@ -44,9 +52,18 @@ const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, r
     ) END AS "rotatedSecret",
     records.command LIKE 'secret.undo@%' AS "isSecretUndo",
     records.command LIKE 'link.keep@%' AS "isKeptCopy",
-    ${restoredBySql} AS "restoredBy"
+    ${restoredBySql} AS "restoredBy", counted."revisionCount"
   FROM unnest($1::text[], $2::bigint[]) AS requested(project_id, mod_index)
-  JOIN config_revisions AS revision USING (project_id, mod_index) JOIN audit_records AS records ON records.index = revision.mod_index
+  JOIN audit_records AS records ON records.index = requested.mod_index
+  CROSS JOIN LATERAL (
+    SELECT count(*)::integer AS "revisionCount" FROM config_revisions
+      WHERE project_id = requested.project_id AND mod_index = requested.mod_index
+  ) AS counted
+  CROSS JOIN LATERAL (
+    (${revisionsOfEntrySql('source_project_id IS NOT NULL')})
+    UNION ALL (${revisionsOfEntrySql('source_project_id IS NULL AND key = $3')})
+    UNION ALL (${revisionsOfEntrySql('source_project_id IS NULL AND key IS DISTINCT FROM $3')} LIMIT ${maxPreviewChanges})
+  ) AS revision
   ${joinAdjacentRevisions}`;
 
 type SingleChange = Omit<AppliedChange, 'isUndone' | 'isPartlyUndone'> & { readonly restoredBy: number | null };
@@ -54,14 +71,16 @@ type SingleChange = Omit<AppliedChange, 'isUndone' | 'isPartlyUndone'> & { reado
 type Revision = Omit<ChangedConfig, 'previousVersion'> &
   Pick<SingleChange, 'createdBy' | 'note' | 'rotatedSecret' | 'isSecretUndo' | 'isKeptCopy' | 'restoredBy'> & {
     readonly index: string;
+    readonly revisionCount: number;
     readonly createdAt: Date | string;
   };
 
 async function loadSingleChanges(
   transaction: EntityManager,
   locations: readonly ChangeLocation[],
+  key: string | undefined,
 ): Promise<ReadonlyMap<number, SingleChange>> {
-  const parameters = [locations.map(({ projectId }) => projectId), locations.map(({ index }) => index)];
+  const parameters = [locations.map(({ projectId }) => projectId), locations.map(({ index }) => index), key ?? null];
   const rows = locations.length === 0 ? [] : await transaction.query<Revision[]>(revisionsSql, parameters);
   const byIndex = new Map<number, SingleChange & { readonly items: ChangedConfig[] }>();
   for (const {
@@ -73,10 +92,11 @@ async function loadSingleChanges(
     isSecretUndo,
     isKeptCopy,
     restoredBy,
+    revisionCount,
     ...item
   } of rows) {
     const index = Number(indexText);
-    const metadata: Omit<SingleChange, 'changeset' | 'items'> = {
+    const metadata: Omit<SingleChange, 'changeset' | 'items' | 'omittedCount'> = {
       index,
       createdAt: new Date(createdAt).toISOString(),
       createdBy,
@@ -86,9 +106,9 @@ async function loadSingleChanges(
       isKeptCopy,
       restoredBy,
     };
-    const change = byIndex.get(index) ?? { ...metadata, changeset: null, items: [] };
-    change.items.push({ ...item, previousVersion: item.operation === 'create' ? null : item.version - 1 });
-    byIndex.set(index, change);
+    const items = byIndex.get(index)?.items ?? [];
+    items.push({ ...item, previousVersion: item.operation === 'create' ? null : item.version - 1 });
+    byIndex.set(index, { ...metadata, changeset: null, items, omittedCount: revisionCount - items.length });
   }
   return byIndex;
 }
@@ -97,23 +117,23 @@ async function loadSingleChanges(
 async function loadPreferringSources(
   transaction: EntityManager,
   locations: readonly ChangeLocation[],
-  projectIds: readonly string[],
+  { projectIds, key }: Pick<ChangeFilter, 'projectIds' | 'key'>,
 ): Promise<ReadonlyMap<number, SingleChange>> {
-  const found = await loadSingleChanges(transaction, locations);
+  const found = await loadSingleChanges(transaction, locations, key);
   const sourceLocations = [...found.values()].flatMap(({ index, items: [item] }) =>
     item?.sourceProjectId && projectIds.includes(item.sourceProjectId)
       ? { index, projectId: item.sourceProjectId }
       : [],
   );
   // A link and its removal change no source, so they stay as they were found.
-  return new Map([...found, ...(await loadSingleChanges(transaction, sourceLocations))]);
+  return new Map([...found, ...(await loadSingleChanges(transaction, sourceLocations, key))]);
 }
 
 /** Loads the changes at the given locations in these projects, preserving their order. */
 export async function loadAppliedChanges(
   transaction: EntityManager,
   locations: readonly ChangeLocation[],
-  projectIds: readonly string[],
+  filter: Pick<ChangeFilter, 'projectIds' | 'key'>,
 ): Promise<readonly AppliedChange[]> {
   const indexes = locations.map(({ index }) => index);
   const changesets = new Map(
@@ -122,7 +142,7 @@ export async function loadAppliedChanges(
   const singleChanges = await loadPreferringSources(
     transaction,
     locations.filter(({ index }) => !changesets.has(index)),
-    projectIds,
+    filter,
   );
   const undoStatusOf = await loadUndoStatus(transaction, [...changesets.values(), ...singleChanges.values()]);
   return locations.flatMap(({ index }) => {
@@ -130,6 +150,16 @@ export async function loadAppliedChanges(
     if (!changeset) return single ? { ...single, ...undoStatusOf(single) } : [];
     const { createdAt, createdBy, note } = changeset;
     const items = changeset.items.filter(({ version, previousVersion }) => version !== previousVersion);
-    return { index, createdAt, createdBy, note, changeset, items, rotatedSecret: null, ...undoStatusOf(changeset) };
+    return {
+      index,
+      createdAt,
+      createdBy,
+      note,
+      changeset,
+      items,
+      omittedCount: 0,
+      rotatedSecret: null,
+      ...undoStatusOf(changeset),
+    };
   });
 }

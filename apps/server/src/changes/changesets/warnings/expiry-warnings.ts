@@ -15,8 +15,8 @@ import { baseVersionOf } from '../../../content/configs/config-base.rules';
 import { lastChangeIndexOf } from '../../../content/configs/config.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
-import type { ItemOperation } from '../change-input';
 import { contentJobs } from '../content-jobs';
+import { type EndingWrite, findEndingWrites } from './ending-writes';
 import type { ExpiryWarningDto } from './expiry-warning.dto';
 import { WriteWarnings } from '../../../content/write-gate/write-warnings';
 import type { CheckedWrite, WarningScope } from '../../../content/write-gate/warning-source';
@@ -27,28 +27,7 @@ const firstRevivingVersion = 3;
 /** Bounds the history that one dry run reads. */
 const maxVersionsBack = 1_000;
 
-/** Selects the ending writes after version $3. In all queries, $1 is the project and $2 the key. */
-const endingWritesSql = `SELECT revision.version, revision.mod_index AS index, ended.id AS "requestId", ended.title,
-    ended.index AS "publishedIndex", ended.is_takeover AS "isTakeover"
-  FROM config_revisions AS revision, LATERAL (
-    /* A takeover. A published change request has the same ID as its changeset. */
-    SELECT published.id, published.title, published.index, true AS is_takeover
-      FROM takeovers JOIN changesets AS published ON published.id = takeovers.request_id
-      WHERE takeovers.index = revision.mod_index AND takeovers.project_id = $1 AND takeovers.key = $2
-    UNION ALL
-    /* An undo or expiry of a temporary change, whose change request may be closed by now. */
-    SELECT published.id, published.title, published.index, false
-      FROM changesets AS undo JOIN changesets AS published ON published.index = undo.undoes_index
-      WHERE undo.index = revision.mod_index AND (
-        EXISTS (SELECT FROM change_requests WHERE id = published.id AND until IS NOT NULL)
-        OR EXISTS (SELECT FROM closed_requests WHERE id = published.id AND until IS NOT NULL))
-  ) AS ended
-  WHERE revision.project_id = $1 AND revision.key = $2 AND revision.version > $3
-    /* Contents that were pruned or erased cannot be compared. */
-    AND NOT EXISTS (SELECT FROM config_revisions WHERE project_id = $1 AND key = $2
-      AND version IN (revision.version - 1, revision.version) AND content_removed IS NOT NULL)
-  ORDER BY revision.version DESC LIMIT 100`;
-/** Selects the newest version, from version $3 on, whose content is $4. */
+/** Selects the newest version, from version $3 on, whose content is $4. $1 is always the project, and $2 the key. */
 const sameContentSql = `SELECT version, mod_index AS index FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version >= $3 AND content = $4 ORDER BY version DESC LIMIT 1`;
 const revisionSql = `SELECT version, mod_index AS index FROM config_revisions
@@ -63,12 +42,7 @@ interface Revision {
   readonly index: string;
 }
 
-interface EndingWrite extends Revision {
-  readonly requestId: string;
-  readonly title: string;
-  readonly publishedIndex: string;
-  readonly isTakeover: boolean;
-}
+type WarningsByWrite = ReadonlyMap<CheckedWrite, readonly ExpiryWarningDto[]>;
 
 const describeChange = (id: string, title: string): string => `the temporary change ${id.slice(0, 8)} (${title})`;
 
@@ -109,24 +83,29 @@ export class ExpiryWarnings implements OnModuleInit {
       // Setting a value that was once temporary is intended. A return to an earlier version can include one unnoticed.
       appliesTo: (write, { changeRequest }) =>
         returnsToEarlierVersion(write) && !changeRequest?.until && this.#mayRevive(write),
-      findInConfig: async (write, { context }) =>
-        (await this.#findRevivals(write, context)).map(({ requestId, message }) =>
-          createWarning('temporary-value-restored', { ...write, requestId }, message),
+      allowsBatches: true,
+      findInChange: async (writes, { context }) =>
+        [...(await this.#findRevivals(writes, context))].flatMap(([write, revivals]) =>
+          revivals.map(({ requestId, message }) =>
+            createWarning('temporary-value-restored', { ...write, requestId }, message),
+          ),
         ),
     });
   }
 
-  /** Returns the `expiryWarnings` of a dry run's item. */
+  /** Returns the `expiryWarnings` of a dry run's items. Only a write of a whole content is checked for revivals. */
   async find(
-    write: CheckedWrite,
-    operation: ItemOperation,
+    items: readonly { readonly write: CheckedWrite; readonly isPatch: boolean }[],
     context: RequestContext,
-  ): Promise<{ readonly expiryWarnings?: readonly ExpiryWarningDto[] }> {
-    const expiryWarnings = await this.#findTakeovers(write, context);
-    // Only a write of a whole content is checked for revivals.
-    if (operation !== 'patch' && this.#mayRevive(write))
-      expiryWarnings.push(...(await this.#findRevivals(write, context)));
-    return expiryWarnings.length === 0 ? {} : { expiryWarnings };
+  ): Promise<WarningsByWrite> {
+    const candidates = items.flatMap(({ write, isPatch }) => (!isPatch && this.#mayRevive(write) ? write : []));
+    const revivals = await this.#findRevivals(candidates, context);
+    const warningsByWrite = new Map<CheckedWrite, readonly ExpiryWarningDto[]>();
+    for (const { write } of items) {
+      const warnings = [...(await this.#findTakeovers(write, context)), ...(revivals.get(write) ?? [])];
+      if (warnings.length > 0) warningsByWrite.set(write, warnings);
+    }
+    return warningsByWrite;
   }
 
   async #findTakeovers(item: CheckedWrite, { deadline }: RequestContext): Promise<ExpiryWarningDto[]> {
@@ -168,21 +147,38 @@ export class ExpiryWarnings implements OnModuleInit {
     return write.after !== null && lastVersionOf(this.consensus.state, write) + 1 >= firstRevivingVersion;
   }
 
-  #findRevivals(write: CheckedWrite, { deadline }: RequestContext): Promise<readonly ExpiryWarningDto[]> {
-    const index = lastChangeIndexOf(this.consensus.state, write.projectId, write.key);
-    return this.history.at(index, deadline, (transaction) => this.#queryRevivals(transaction, write));
+  async #findRevivals(writes: readonly CheckedWrite[], { deadline }: RequestContext): Promise<WarningsByWrite> {
+    if (writes.length === 0) return new Map();
+    const { state } = this.consensus;
+    const index = Math.max(...writes.map(({ projectId, key }) => lastChangeIndexOf(state, projectId, key)));
+    const configs = writes.map(({ projectId, key }) => ({
+      projectId,
+      key,
+      afterVersion: lastVersionOf(state, { projectId, key }) + 1 - maxVersionsBack,
+    }));
+    return this.history.at(index, deadline, async (transaction) => {
+      const endingWritesByPosition = await findEndingWrites(transaction, configs);
+      const revivals = new Map<CheckedWrite, readonly ExpiryWarningDto[]>();
+      for (const [position, write] of writes.entries()) {
+        const endingWrites = endingWritesByPosition[position] ?? [];
+        if (endingWrites.length > 0) revivals.set(write, await this.#queryRevivals(transaction, write, endingWrites));
+      }
+      return revivals;
+    });
   }
 
   /** Finds the version that the write returns to (`target`), and checks the temporary changes that were running then. */
-  async #queryRevivals(transaction: EntityManager, item: CheckedWrite): Promise<readonly ExpiryWarningDto[]> {
+  async #queryRevivals(
+    transaction: EntityManager,
+    item: CheckedWrite,
+    endingWrites: readonly EndingWrite[],
+  ): Promise<readonly ExpiryWarningDto[]> {
     const { before, after } = item;
     const version = lastVersionOf(this.consensus.state, item) + 1;
     const query = <Row>(sql: string, ...parameters: readonly unknown[]): Promise<Row[]> =>
       transaction.query<Row[]>(sql, [item.projectId, item.key, ...parameters]);
     const contentAt = async (at: number): Promise<string | null> =>
       (await query<{ content: string | null }>(contentSql, at))[0]?.content ?? null;
-    const endingWrites = await query<EndingWrite>(endingWritesSql, version - maxVersionsBack);
-    if (endingWrites.length === 0) return [];
     // An undo returns to the version before the undone one. Any other write returns to a version with equal content.
     const undoneVersion = item.planned?.undoneVersion;
     const [target] = undoneVersion

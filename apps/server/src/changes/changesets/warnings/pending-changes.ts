@@ -17,8 +17,8 @@ import { SupersededRollouts } from './superseded-rollouts';
  * An item is a change request's change to one config. It is stored under `contentIndex`, the log index of the last
  * edit.
  */
-const itemsSql =
-  'SELECT index, patch, guards FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3 ORDER BY index';
+const itemsSql = `SELECT index, key, patch, guards FROM request_items
+  WHERE index = ANY ($1) AND project_id = $2 AND key = ANY ($3) ORDER BY index`;
 const candidateSql = `SELECT item.content AS candidate, revision.content AS original FROM request_items AS item
   LEFT JOIN config_revisions AS revision
     ON (revision.project_id, revision.key, revision.version) = (item.project_id, item.key, item.expected_version)
@@ -29,6 +29,7 @@ const wholeConfig = '';
 
 interface ItemRow {
   readonly index: string;
+  readonly key: string;
   readonly patch: string | null;
   readonly guards: string | null;
 }
@@ -44,6 +45,7 @@ interface Write extends ConfigName {
 /** The item that an open change request has for the written config. */
 interface PendingItem {
   readonly changeRequest: ChangeRequestEntity;
+  readonly key: string;
   /** Null if the item creates, replaces or deletes the whole config. */
   readonly patch: string | null;
   /** The values that the patch expects to find, as JSON. */
@@ -65,14 +67,28 @@ export class PendingChanges {
     private readonly superseded: SupersededRollouts,
   ) {}
 
-  async affectedBy(
-    { projectId, key }: ConfigName,
-    before: string | null,
-    after: string | null,
+  /** Omits the writes that affect nothing. */
+  async findAffected(
+    writes: readonly Write[],
     context: RequestContext,
-  ): Promise<{ readonly affectedRequests?: readonly AffectedRequestDto[] }> {
-    const write: Write = { projectId, key, before, after };
-    const items = await this.#loadPendingItems(write, context);
+  ): Promise<ReadonlyMap<Write, readonly AffectedRequestDto[]>> {
+    const requestsByWrite = new Map<Write, readonly AffectedRequestDto[]>();
+    for (const [projectId, projectWrites] of Map.groupBy(writes, (write) => write.projectId)) {
+      const keys = projectWrites.map(({ key }) => key);
+      const itemsByKey = Map.groupBy(await this.#loadPendingItems(projectId, keys, context), ({ key }) => key);
+      for (const write of projectWrites) {
+        const requests = await this.#findAffectedBy(write, itemsByKey.get(write.key) ?? [], context);
+        if (requests.length > 0) requestsByWrite.set(write, requests);
+      }
+    }
+    return requestsByWrite;
+  }
+
+  async #findAffectedBy(
+    write: Write,
+    items: readonly PendingItem[],
+    context: RequestContext,
+  ): Promise<readonly AffectedRequestDto[]> {
     const sharedPaths = await findSharedPaths(write, items);
 
     const affectedRequests = findRunningRotation(this.consensus.state, write);
@@ -83,20 +99,24 @@ export class PendingChanges {
       affectedRequests.push({ id, title, publishAt, ...effect });
       if (affectedRequests.length === maxAffectedRequests) break;
     }
-    return affectedRequests.length === 0 ? {} : { affectedRequests };
+    return affectedRequests;
   }
 
-  async #loadPendingItems({ projectId, key }: ConfigName, { deadline }: RequestContext): Promise<PendingItem[]> {
+  async #loadPendingItems(
+    projectId: string,
+    keys: readonly string[],
+    { deadline }: RequestContext,
+  ): Promise<PendingItem[]> {
     const open = [...changeRequestsOf(this.consensus.state, projectId)].filter(({ state }) => state === 'open');
     if (open.length === 0) return [];
     const byIndex = new Map(open.map((changeRequest) => [changeRequest.contentIndex, changeRequest]));
     const indexes = [...byIndex.keys()];
     const rows = await this.history.at(Math.max(...indexes), deadline, (transaction) =>
-      transaction.query<ItemRow[]>(itemsSql, [indexes, projectId, key]),
+      transaction.query<ItemRow[]>(itemsSql, [indexes, projectId, keys]),
     );
-    return rows.flatMap(({ index, patch, guards }) => {
+    return rows.flatMap(({ index, ...item }) => {
       const changeRequest = byIndex.get(Number(index));
-      return changeRequest ? { changeRequest, patch, guards } : [];
+      return changeRequest ? { changeRequest, ...item } : [];
     });
   }
 

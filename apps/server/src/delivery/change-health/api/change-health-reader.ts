@@ -28,6 +28,8 @@ export interface PublishedChange {
   readonly createdAt: string;
   /** The changed configs in the projects where the caller has a role. */
   readonly visibleItems: readonly { readonly projectId: string; readonly key: string }[];
+  /** The number of further configs that the change wrote in the project of the first item. */
+  readonly omittedCount?: number;
 }
 
 /** The part of a change in one project. */
@@ -48,6 +50,10 @@ interface ChangedCopy {
 
 const changedCopiesSql = `SELECT mod_index AS index, project_id AS "projectId", key, source_project_id AS "sourceProjectId"
   FROM config_revisions WHERE project_id = ANY ($1) AND mod_index = ANY ($2) AND source_project_id = ANY ($3)`;
+
+const changedKeysSql = `SELECT index, project_id AS "projectId",
+    ARRAY(SELECT key FROM config_revisions WHERE project_id = change.project_id AND mod_index = change.index) AS keys
+  FROM unnest($1::text[], $2::bigint[]) AS change(project_id, index)`;
 
 /** Of the windows that closed after a change, the first may have just missed it, and the next may have rolled over. */
 const closedWindowsSql = `SELECT project_id AS "projectId", summary FROM closed_windows WHERE index = ANY (ARRAY(
@@ -113,7 +119,8 @@ export class ChangeHealthReader implements OnModuleInit {
     key?: string,
   ): Promise<ReadonlyMap<number, ChangeHealthDto>> {
     const copies = groupBy(await this.#loadChangedCopies(changes, deadline), ({ index }) => Number(index));
-    const scopes = changes.flatMap((change) => this.#toScopes(change, copies.get(change.index) ?? [], key));
+    const wholeChanges = await this.#withOmittedConfigs(changes, deadline);
+    const scopes = wholeChanges.flatMap((change) => this.#toScopes(change, copies.get(change.index) ?? [], key));
     const projectIds = [...new Set(scopes.map(({ projectId }) => projectId))];
     const [logged, live, followed] = await Promise.all([
       this.#loadWindows(scopes, deadline),
@@ -158,6 +165,29 @@ export class ChangeHealthReader implements OnModuleInit {
       const isHarm = (failure: Failure): boolean =>
         isFailingNow(failure) && failure.suspects.some((index) => indexes.has(index));
       return window.apps.filter(({ failures }) => failures.some(isHarm)).map(({ app }) => qualifyApp(name, app));
+    });
+  }
+
+  /** Loads the keys that a change omits, unless no instance can have reported on its project. */
+  async #withOmittedConfigs(
+    changes: readonly PublishedChange[],
+    deadline: Deadline,
+  ): Promise<readonly PublishedChange[]> {
+    const { state, appliedIndex, now } = this.consensus;
+    const incomplete = changes.flatMap(({ index, createdAt, omittedCount, visibleItems: [item] }) => {
+      if (!omittedCount || !item) return [];
+      const mayBeWatched = state.of(healthWindows).get(item.projectId) || now - Date.parse(createdAt) < maxUnseenAgeMs;
+      return mayBeWatched ? { projectId: item.projectId, index } : [];
+    });
+    if (incomplete.length === 0) return changes;
+    const parameters = [incomplete.map(({ projectId }) => projectId), incomplete.map(({ index }) => index)];
+    const rows = await this.history.at(appliedIndex, deadline, (transaction) =>
+      transaction.query<{ index: string; projectId: string; keys: string[] }[]>(changedKeysSql, parameters),
+    );
+    return changes.map((change) => {
+      const row = rows.find(({ index }) => Number(index) === change.index);
+      if (!row) return change;
+      return { ...change, visibleItems: row.keys.map((key) => ({ projectId: row.projectId, key })) };
     });
   }
 
