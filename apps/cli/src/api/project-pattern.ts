@@ -34,8 +34,15 @@ export const sortByLabel = (projects: readonly Project[]): readonly Project[] =>
  * pattern, or is the exact name of a project.
  */
 export async function findByPattern(api: Api, text: string | undefined): Promise<readonly Project[] | undefined> {
+  return text?.includes('*') ? selectByPattern(await listVisibleProjects(api), text) : undefined;
+}
+
+/** Like `findByPattern`, among projects that are already loaded. */
+export function selectByPattern(
+  projects: readonly Project[],
+  text: string | undefined,
+): readonly Project[] | undefined {
   if (!text?.includes('*')) return undefined;
-  const projects = await listVisibleProjects(api);
   if (projects.some((project) => labelOf(project) === text)) return undefined;
   const matches = projects.filter((project) => matchesPattern(text, project));
   if (matches.length === 0)

@@ -14,6 +14,25 @@ export async function findSchema(api: Api, nameOrId: string): Promise<string> {
   return abortCommand('failed', `Schema "${nameOrId}" was not found. ${await describeSchemas(api, similarSchemas)}`);
 }
 
+/** Searching for a few names is faster than listing all schemas, which includes their contents. */
+const maxSearches = 5;
+
+/** Like `findSchema`, for any number of names. */
+export function createSchemaLookup(api: Api): (nameOrId: string) => Promise<string> {
+  const idsByName = new Map<string, string>();
+  let hasListedAll = false;
+  return async (nameOrId) => {
+    if (isId(nameOrId)) return nameOrId;
+    if (!idsByName.has(nameOrId) && idsByName.size >= maxSearches && !hasListedAll) {
+      for (const { name, id } of await api.list<Schema>('/v1/schemas')) idsByName.set(name, id);
+      hasListedAll = true;
+    }
+    const id = idsByName.get(nameOrId) ?? (await findSchema(api, nameOrId));
+    idsByName.set(nameOrId, id);
+    return id;
+  };
+}
+
 /** Lists the available schemas for an error message. */
 export const describeAvailableSchemas = (api: Api): Promise<string> => describeSchemas(api, []);
 
@@ -23,11 +42,4 @@ async function describeSchemas(api: Api, similarSchemas: readonly Schema[]): Pro
   if (names.length === 0)
     return `No schemas exist yet. An administrator can add one with cg schema create or in the console at ${api.url}`;
   return `Available schemas: ${names.join(', ')}.`;
-}
-
-/** Maps schema IDs to names. */
-export async function fetchSchemaNames(api: Api, ids: Iterable<string>): Promise<ReadonlyMap<string, string>> {
-  const names = new Map<string, string>();
-  for (const id of new Set(ids)) names.set(id, (await api.get<Schema>(`/v1/schemas/${id}`)).name);
-  return names;
 }

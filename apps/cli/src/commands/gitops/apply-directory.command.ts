@@ -302,7 +302,7 @@ async function planApply(
   reportKeptReferences(context, selectedSteps);
   const { project } = comparison;
   await warnAboutOverrides(context, comparison);
-  const lostSchemas = infersSchemas ? await findLostSchemas(api, comparison, schemas) : [];
+  const lostSchemas = infersSchemas ? findLostSchemas(comparison, schemas) : [];
   const target = { project, directory, schemas, isDryRun, infersSchemas };
   const missingSchemas = await findMissingSchemas(context, target, selectedSteps);
   const stepsWithoutSchema: readonly Step[] = missingSchemas.map(({ step }) => step);
@@ -325,7 +325,7 @@ async function planApply(
     ...(prune && options.stages ? findNeededConfigs(comparison) : []),
     ...lostSchemas,
     ...findSkippedKeys(comparison, keys, allSteps),
-    ...(await findSchemaEdits(api, comparison, schemas)),
+    ...(await findSchemaEdits(comparison, schemas)),
     ...toStaleRisks(comparison, await findStaleValues(api, comparison, selectedSteps)),
     ...findTemporaryLists(allSteps),
     ...(await findOlderSecrets(api, comparison)),

@@ -18,6 +18,9 @@ export type StoredConfig = ApiSchemas['ConfigDto'] & Pick<ConfigItem, 'permanent
 export const holdsPlainData = (config: StoredConfig | undefined): boolean =>
   config !== undefined && !config.hasTemplates && jsonText(config.content).includes('"$template":');
 
+/** Only a config from an earlier point in time can have a deleted schema, which has no name. */
+export const schemaNameOf = ({ schemaName, schemaId }: StoredConfig): string => schemaName ?? schemaId;
+
 export const configUrlPath = (project: Pick<Project, 'id'>, key: string): string =>
   `/v1/projects/${project.id}/configs/${encodeURIComponent(key)}`;
 
@@ -85,8 +88,10 @@ export async function readConfigs(
 ): Promise<readonly StoredConfig[]> {
   if (keys.length > 0 && keys.length <= 20) return Promise.all(keys.map((key) => requireConfig(api, project, key)));
   const configs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, { include: 'content' });
-  const missing = keys.find((key) => configs.every((config) => config.key !== key));
+  const existingKeys = new Set(configs.map(({ key }) => key));
+  const missing = keys.find((key) => !existingKeys.has(key));
   // Called only for its error message, which says whether the config was deleted.
   if (missing !== undefined) await requireConfig(api, project, missing);
-  return keys.length === 0 ? configs : configs.filter(({ key }) => keys.includes(key));
+  const requestedKeys = new Set(keys);
+  return keys.length === 0 ? configs : configs.filter(({ key }) => requestedKeys.has(key));
 }

@@ -16,7 +16,7 @@ import {
   shareStep,
 } from './pair-report';
 import type { Pair, Pairing, Party } from './pairs';
-import { fetchStatus, lacksConfig, lacksRole, linkPath, sharePath } from './shares';
+import { createStatusLookup, lacksConfig, lacksRole, linkPath, sharePath } from './shares';
 
 export interface Connection {
   readonly key: string;
@@ -32,10 +32,11 @@ export interface Connection {
 export async function connectPairs(context: Context, connection: Connection): Promise<void> {
   const { api, out } = context;
   const { key, pairing, goal, renewsShares, hiddenOwner } = connection;
+  const statusOf = createStatusLookup(api, key);
   const initial: Outcome[] = [];
   const renewedIds = new Set<string>();
   for (const pair of await withoutMissingSources(context, connection)) {
-    const { state, needsRenewal } = await fetchStatus(api, key, pair);
+    const { state, needsRenewal } = await statusOf(pair);
     initial.push({ key, ...pair, state });
     if (renewsShares === 'always' || (renewsShares === 'if-needed' && needsRenewal)) renewedIds.add(pair.consumer.id);
   }

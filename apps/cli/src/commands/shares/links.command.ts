@@ -1,14 +1,13 @@
 import type { Command } from 'commander';
 import { isId } from '../../api/api';
 import { requireKey } from '../../api/config-path';
-import { findByPattern } from '../../api/project-pattern';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { formatTime } from '../../terminal/time-arguments';
 import { type Context, defineCommand, defineGroup, withContext } from '../shared/command';
 import { ownerOf } from '../shared/linked-configs';
 import { type Connection, connectPairs } from './connect-pairs';
 import { type Side, mergePairings, pairUp, sideOf } from './pairs';
-import { type Family, findPartyById, findVisibleProject, isNamedBy, loadFamily, toParty, toSide } from './parties';
+import { type Family, PartyFinder, isNamedBy, loadFamily, toParty, toSide } from './parties';
 import { finishRemoval, removeCopies } from './remove-copies';
 import { describeHidden, linkPath, listLinks } from './shares';
 import { acceptOption } from '../shared/risky-changes';
@@ -60,27 +59,36 @@ type OwnerPairing = Pick<Connection, 'pairing' | 'hiddenOwner'>;
 
 /** `--project` may be a pattern, which can also match the owner. */
 async function pairConsumers(context: Context, key: string, ownerName: string): Promise<OwnerPairing> {
-  const matches = await findByPattern(context.api, context.projectFlag);
-  if (!matches)
-    return pairWithOwner(context, key, await loadFamily(context, await context.currentProject()), ownerName);
+  const finder = await PartyFinder.load(context);
+  const ownerProject = await finder.findProject(ownerName);
+  const visibleOwner = ownerProject && !isId(ownerName) ? toSide(await finder.familyOf(ownerProject)) : undefined;
+  const pairWithOwner = async (consumer: Family): Promise<OwnerPairing> => {
+    if (visibleOwner) return { pairing: pairUp(visibleOwner, toSide(consumer)) };
+    if (ownerProject) return { pairing: pairUp(sideOf(finder.findById(ownerName)), sideOf(consumer.project)) };
+    return pairWithHiddenOwner(context, key, consumer, ownerName);
+  };
+  const matches = finder.findByPattern(context.projectFlag);
+  if (!matches) return pairWithOwner(await loadFamily(context, await context.currentProject()));
   const results: OwnerPairing[] = [];
-  for (const match of matches)
-    results.push(await pairWithOwner(context, key, await loadFamily(context, match), ownerName));
+  for (const match of matches) results.push(await pairWithOwner(await finder.familyOf(match)));
   const merged = mergePairings(results.map(({ pairing }) => pairing));
   const pairs = merged.pairs.filter(({ owner, consumer }) => owner.id !== consumer.id);
   return { ...results[0], pairing: { ...merged, pairs, isProposed: true } };
 }
 
 /** Without a role in the owner, the user knows its environments only from the shares that they have made. */
-async function pairWithOwner(context: Context, key: string, consumer: Family, name: string): Promise<OwnerPairing> {
+async function pairWithHiddenOwner(
+  context: Context,
+  key: string,
+  consumer: Family,
+  name: string,
+): Promise<OwnerPairing> {
   const links = await listLinks(context, consumer, key);
   const offers = links.items.filter(({ source }) => isNamedBy(name, source)).map(({ source }) => toParty(source));
   if (isId(name)) {
-    const source = offers[0] ?? (await findPartyById(context, name));
+    const source = offers[0] ?? { id: name, label: name, environment: null };
     return { pairing: pairUp(sideOf(source), sideOf(consumer.project)) };
   }
-  const project = await findVisibleProject(context, name);
-  if (project) return { pairing: pairUp(toSide(await loadFamily(context, project)), toSide(consumer)) };
   const named = offers.find(({ label }) => label === name);
   const owner: Side = named ? sideOf(named) : { parties: offers, hasEnvironments: true };
   return { pairing: pairUp(owner, toSide(consumer)), hiddenOwner: name };

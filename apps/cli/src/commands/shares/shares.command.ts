@@ -1,23 +1,13 @@
 import type { Command } from 'commander';
 import { isId } from '../../api/api';
 import { requireKey } from '../../api/config-path';
-import { findByPattern } from '../../api/project-pattern';
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { type Context, defineCommand, defineGroup, withContext } from '../shared/command';
 import { listSecrets } from '../shared/secrets';
 import { connectPairs } from './connect-pairs';
 import { type Pairing, mergePairings, pairUp, sideOf } from './pairs';
-import {
-  type Family,
-  findPartyById,
-  findVisibleProject,
-  isNamedBy,
-  loadFamily,
-  membersOf,
-  toParty,
-  toSide,
-} from './parties';
+import { type Family, PartyFinder, isNamedBy, loadFamily, membersOf, toParty, toSide } from './parties';
 import { type Removal, finishRemoval, removeCopies } from './remove-copies';
 import { consumerOf, describeHidden, listShares, sharePath } from './shares';
 import { acceptOption } from '../shared/risky-changes';
@@ -78,8 +68,9 @@ const addCommand = (): Command =>
       withContext(async (context, key: string, names: readonly string[], { link, yes }: AddOptions) => {
         requireKey(key);
         const owner = await loadFamily(context, await context.currentProject());
+        const finder = await PartyFinder.load(context);
         const pairings: Pairing[] = [];
-        for (const name of names) pairings.push(await pairWithConsumer(context, owner, name));
+        for (const name of names) pairings.push(await pairWithConsumer(finder, owner, name));
         const goal = link ? 'linked' : 'shared';
         await connectPairs(context, {
           key,
@@ -91,19 +82,19 @@ const addCommand = (): Command =>
       }),
     );
 
-async function pairWithConsumer(context: Context, owner: Family, name: string): Promise<Pairing> {
-  if (isId(name)) return pairUp(sideOf(owner.project), sideOf(await findPartyById(context, name)));
-  const matches = await findByPattern(context.api, name);
+async function pairWithConsumer(finder: PartyFinder, owner: Family, name: string): Promise<Pairing> {
+  if (isId(name)) return pairUp(sideOf(owner.project), sideOf(finder.findById(name)));
+  const matches = finder.findByPattern(name);
   if (matches) {
     const ownIds = membersOf(owner).map(({ id }) => id);
     const pairings: Pairing[] = [];
     for (const match of matches.filter(({ id }) => !ownIds.includes(id)))
-      pairings.push(pairUp(toSide(owner), toSide(await loadFamily(context, match))));
+      pairings.push(pairUp(toSide(owner), toSide(await finder.familyOf(match))));
     if (pairings.length === 0) abortCommand('failed', `Nothing was changed: only the owner matches "${name}".`);
     return { ...mergePairings(pairings), isProposed: true };
   }
-  const project = await findVisibleProject(context, name);
-  if (project) return pairUp(toSide(owner), toSide(await loadFamily(context, project)));
+  const project = await finder.findProject(name);
+  if (project) return pairUp(toSide(owner), toSide(await finder.familyOf(project)));
   return abortCommand('failed', [
     `Nothing was changed: project "${name}" was not found, or you have no role in it.`,
     `Its admin can print the command for you: cg link add KEY ${quoteForShell(owner.project.label)}`,
@@ -130,11 +121,13 @@ async function removeShares(
   const { out } = context;
   const family = await loadFamily(context, await context.currentProject());
   const listing = await listShares(context, family, requireKey(key));
+  let finder: PartyFinder | undefined;
   for (const name of names) {
     if (listing.items.some((share) => isNamedBy(name, consumerOf(share)))) continue;
     const description = `${family.project.label} does not share ${key} with ${name}`;
+    finder ??= await PartyFinder.load(context);
     // A misspelled name must not look like access that was revoked.
-    if (!isId(name) && !(await findVisibleProject(context, name)))
+    if (!isId(name) && !(await finder.findProject(name)))
       abortCommand(
         'failed',
         `Nothing was changed: ${description}. To see its consumers, run: cg share list${context.targetFlags}`,

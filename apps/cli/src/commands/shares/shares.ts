@@ -74,15 +74,19 @@ export interface PairStatus {
   readonly needsRenewal: boolean;
 }
 
-export async function fetchStatus(api: Api, key: string, { owner, consumer }: Pair): Promise<PairStatus> {
-  const links = await listIn<ApiSchemas['LinkDto']>(api, consumer, 'links', key);
-  const share = links
-    ? links.find(({ source }) => source.projectId === owner.id)
-    : (await listIn<ApiSchemas['ShareDto']>(api, owner, 'shares', key))?.find(
-        (listed) => listed.consumer.projectId === consumer.id,
-      );
-  if (!share) return { state: 'not-shared', needsRenewal: false };
-  return { state: share.isLinked ? 'linked' : 'shared', needsRenewal: share.needsRenewal === true };
+/** Returns a lookup that lists each owner's shares once. Without a role in the owner, it asks the consumer. */
+export function createStatusLookup(api: Api, key: string): (pair: Pair) => Promise<PairStatus> {
+  const sharesByOwnerId = new Map<string, readonly ApiSchemas['ShareDto'][] | undefined>();
+  return async ({ owner, consumer }) => {
+    if (!sharesByOwnerId.has(owner.id)) sharesByOwnerId.set(owner.id, await listIn(api, owner, 'shares', key));
+    const shares = sharesByOwnerId.get(owner.id);
+    const links = shares ? undefined : await listIn<ApiSchemas['LinkDto']>(api, consumer, 'links', key);
+    const share =
+      shares?.find((listed) => listed.consumer.projectId === consumer.id) ??
+      links?.find(({ source }) => source.projectId === owner.id);
+    if (!share) return { state: 'not-shared', needsRenewal: false };
+    return { state: share.isLinked ? 'linked' : 'shared', needsRenewal: share.needsRenewal === true };
+  };
 }
 
 /** Returns false if the user cannot tell, because they have no role in the project. */

@@ -11,8 +11,7 @@ import type { IfMissingOptions } from '../shared/if-missing';
 import { ifMissingOption, unlessExisting } from '../shared/if-missing';
 import type { Team } from './find-team';
 import { findTeam } from './find-team';
-import type { User } from './find-user';
-import { findUser } from './find-user';
+import { findUsers } from './find-user';
 
 type TeamDetail = ApiSchemas['TeamDetailDto'];
 
@@ -69,13 +68,6 @@ const createCommand = (): Command =>
         );
       }),
     );
-
-/** Finds all users before anything changes, so that a mistyped address leaves the team as it was. */
-async function findUsers(api: Api, emails: readonly string[]): Promise<readonly User[]> {
-  const users: User[] = [];
-  for (const email of emails) users.push(await findUser(api, email));
-  return users;
-}
 
 const addCommand = (): Command =>
   defineCommand('add', 'Add users to a team, unless they are members already', [

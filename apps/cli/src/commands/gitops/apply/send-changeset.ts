@@ -6,7 +6,7 @@ import type { ApiSchemas } from '../../../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../../../api/policy-errors';
 import type { ChangesetItem } from '../../change-requests/open-request';
 import { abortCommand, nothingChanged } from '../../../terminal/command-error';
-import { findSchema } from '../../configs/find-schema';
+import { createSchemaLookup } from '../../configs/find-schema';
 import type { LineFinder } from '../../../files/file-format';
 import { createLineFinder } from '../../../files/file-formats';
 import { yamlFile } from '../../../files/yaml-file';
@@ -35,7 +35,7 @@ export async function toChangesetItems(
 ): Promise<readonly ChangesetItem[]> {
   requireSchemas(steps, schemas);
   const items: ChangesetItem[] = [];
-  const schemaIds = new Map<string, string>();
+  const findSchemaId = createSchemaLookup(api);
   for (const step of steps) {
     if (step.kind !== 'create') {
       items.push(toWriteItem(projectId, step));
@@ -44,8 +44,7 @@ export async function toChangesetItems(
     const { key, value: content } = step.local;
     // `requireSchemas` has checked that the entry exists.
     const schemaName = schemas.get(key) as string;
-    const schemaId = schemaIds.get(schemaName) ?? (await findSchema(api, schemaName));
-    schemaIds.set(schemaName, schemaId);
+    const schemaId = await findSchemaId(schemaName);
     items.push({ projectId, key, content, operation: 'create', schemaId });
   }
   return items;

@@ -1,20 +1,15 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type JsonValue, isJsonObject, jsonText } from '@config-guardian/values';
-import type { Api } from '../../../api/api';
 import { yamlFile } from '../../../files/yaml-file';
-import { fetchSchemaNames } from '../../configs/find-schema';
+import { schemaNameOf } from '../../shared/stored-config';
 import type { Comparison } from '../comparison/compare-directory';
 import { proposedSchemaName } from '../plan/proposed-schemas';
 import type { SchemasFile } from '../directory/schemas-file';
 import { type Finding, createRisk } from '../../shared/risky-changes';
 
 /** Finds renamed configs to which --infer-schema would give a schema that checks only types, in place of their own. */
-export async function findLostSchemas(
-  api: Api,
-  { directory, plan }: Comparison,
-  schemas: SchemasFile,
-): Promise<readonly Finding[]> {
+export function findLostSchemas({ directory, plan }: Comparison, schemas: SchemasFile): readonly Finding[] {
   const deletions = plan.steps.filter((step) => step.kind === 'delete');
   const removedByShape = new Map(deletions.map(({ remote }) => [shapeOf(remote.content), remote]));
   const removedByContent = new Map(deletions.map(({ remote }) => [jsonText(remote.content), remote]));
@@ -24,13 +19,12 @@ export async function findLostSchemas(
     const hasSchema = schemas.get(key) !== undefined || existsSync(join(directory, proposedSchemaName(key)));
     const removed = removedByContent.get(jsonText(value)) ?? removedByShape.get(shapeOf(value));
     if (hasSchema || !removed) continue;
-    const [schemaName = removed.schemaId] = (await fetchSchemaNames(api, [removed.schemaId])).values();
     risks.push(
       createRisk(
         'schema-lost',
         `${removed.key} seems to be renamed to ${key}, which would get an inferred schema.`,
         `To keep the schema of ${removed.key}, add this line to ${schemas.path}:`,
-        yamlFile.write({ [key]: schemaName }).trimEnd(),
+        yamlFile.write({ [key]: schemaNameOf(removed) }).trimEnd(),
       ),
     );
   }

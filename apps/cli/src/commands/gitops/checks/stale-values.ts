@@ -6,6 +6,7 @@ import type { Api } from '../../../api/api';
 import { type Revision, fetchRecentRevisions, listRevisions } from '../../shared/revisions';
 import { listChangedValues } from './changed-values';
 import { committedValue } from '../merge-base/commit-merge-base';
+import { listDeletedKeys } from '../merge-base/deleted-keys';
 import { parseCommitNote } from '../git/commit-notes';
 import type { Comparison } from '../comparison/compare-directory';
 import type { GitFolder } from '../git/git-folder';
@@ -25,11 +26,19 @@ export async function findStaleValues(
   steps: readonly Step[],
 ): Promise<readonly StaleValue[]> {
   const { git, commitRange } = comparison;
-  const values = commitRange ? await findRevivedConfigs(api, comparison, steps) : [];
+  if (!git) return [];
+  const deletedKeys = steps.some(({ kind }) => kind === 'create')
+    ? await listDeletedKeys(api, comparison.project)
+    : undefined;
+  // A new config has no history to return to.
+  const isNew = (key: string): boolean => !deletedKeys?.has(key) && !comparison.pulledVersions?.syncsOf(key).length;
+  const stepsWithHistory = steps.filter((step) => step.kind !== 'create' || !isNew(step.local.key));
+  const values = commitRange ? await findRevivedConfigs(api, comparison, stepsWithHistory) : [];
   if (commitRange && !comparison.workingCopy) return values;
   // git does not change a directory that it does not track.
-  if (!git || steps.length === 0 || (await git.configsAt(git.head)).size === 0) return values;
-  for (const step of steps) for await (const value of findInStep(api, comparison, git, step)) values.push(value);
+  if (stepsWithHistory.length === 0 || (await git.configsAt(git.head)).size === 0) return values;
+  for (const step of stepsWithHistory)
+    for await (const value of findInStep(api, comparison, git, step)) values.push(value);
   return values;
 }
 
@@ -53,6 +62,8 @@ async function* findInStep(api: Api, comparison: Comparison, git: GitFolder, ste
     committedValue((await git.configsAt(commit)).get(key), local, remote);
   const head = await contentAt(git.head);
   const syncs = comparison.pulledVersions?.syncsOf(key) ?? [];
+  const lastSync = syncs.at(-1);
+  const syncCommit = lastSync?.version === remote?.version ? lastSync?.commit : undefined;
   let revisions: readonly Revision[] | undefined;
   let lastReported: string | undefined;
   for (const { pointer, stateIn, isReplaced, isRemoved } of listChangedValues(remote?.content, local?.value)) {
@@ -65,6 +76,8 @@ async function* findInStep(api: Api, comparison: Comparison, git: GitFolder, ste
       return false;
     };
     if (matchesBase(head) || matchesFile(base)) continue;
+    // An ordinary edit follows a commit of the pulled state. That needs neither the server's history nor the file's.
+    if (await isBaseIn(await listCommitsAround(git, syncCommit))) continue;
 
     // Find the version that introduced the base's state, and the commit at which this directory received it.
     revisions ??= await fetchRecentRevisions(api, comparison.project, key);
@@ -88,6 +101,12 @@ async function* findInStep(api: Api, comparison: Comparison, git: GitFolder, ste
     const path = pointer === '' ? key : `${key}#${pointer}`;
     yield { step, path, revertsPull: isRevert && isPulled && !isReplaced && matchesFile(head) };
   }
+}
+
+/** Returns the commit at which a version was received and the next one, if they are on this branch. */
+async function listCommitsAround(git: GitFolder, commit: string | undefined): Promise<readonly string[]> {
+  if (commit === undefined || (await git.findMergeBase(commit)) !== commit) return [];
+  return [commit, ...(await git.listCommitsAfter(commit)).slice(-1)];
 }
 
 export const describeStaleValue = ({ path }: StaleValue): string =>

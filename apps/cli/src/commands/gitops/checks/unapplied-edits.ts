@@ -1,8 +1,7 @@
 // Finds edits that `cg apply` skips, although the user probably expects it to apply them.
 import { type MaybeJson, valueAt } from '@config-guardian/values';
-import type { Api } from '../../../api/api';
 import { quoteForShell } from '../../../terminal/shell-quoting';
-import { fetchSchemaNames } from '../../configs/find-schema';
+import { schemaNameOf } from '../../shared/stored-config';
 import type { Comparison } from '../comparison/compare-directory';
 import { formatSetCommand } from '../directory/local-configs';
 import { readCommittedNames } from '../comparison/merge-schema-names';
@@ -30,7 +29,6 @@ export function findSkippedKeys(
  * This finds entries of existing configs that the user has edited, and that now differ from the schema on the server.
  */
 export async function findSchemaEdits(
-  api: Api,
   { files, serverConfigs, commitRange, pulledVersions, targetFlags }: Comparison,
   schemas: SchemasFile,
 ): Promise<readonly Finding[]> {
@@ -38,25 +36,17 @@ export async function findSchemaEdits(
   const committedNames = commitRange && (await readCommittedNames(commitRange.git, commitRange.base));
   const uneditedNameOf = (key: string): MaybeJson =>
     committedNames ? valueAt(committedNames, [key]) : pulledVersions?.schemaNames.get(key);
-  const edits = [...serverConfigs.values()].flatMap(({ key, schemaId }) => {
-    const file = files.get(key);
-    const name = schemas.get(key);
+  return [...serverConfigs.values()].flatMap((config) => {
+    const file = files.get(config.key);
+    const name = schemas.get(config.key);
     if (!file || name === undefined) return [];
-    const isEdited = name !== uneditedNameOf(key);
-    const isCurrentSchemaId = name === schemaId;
-    return isEdited && !isCurrentSchemaId ? { file, name, schemaId } : [];
-  });
-  const serverNames = await fetchSchemaNames(
-    api,
-    edits.map(({ schemaId }) => schemaId),
-  );
-  return edits
-    .filter(({ name, schemaId }) => name !== serverNames.get(schemaId))
-    .map(({ file, name, schemaId }) =>
-      createRisk(
-        'schema-edit-ignored',
-        `${file.key} keeps the schema ${serverNames.get(schemaId)}, although ${schemas.path} names ${name}.`,
-        `Correct that entry, or run: ${formatSetCommand(file)} --schema ${quoteForShell(name)}${targetFlags}`,
-      ),
+    const isEdited = name !== uneditedNameOf(config.key);
+    const isCurrentSchema = name === config.schemaId || name === config.schemaName;
+    if (!isEdited || isCurrentSchema) return [];
+    return createRisk(
+      'schema-edit-ignored',
+      `${file.key} keeps the schema ${schemaNameOf(config)}, although ${schemas.path} names ${name}.`,
+      `Correct that entry, or run: ${formatSetCommand(file)} --schema ${quoteForShell(name)}${targetFlags}`,
     );
+  });
 }

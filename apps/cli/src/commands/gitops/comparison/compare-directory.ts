@@ -5,7 +5,7 @@ import type { Context } from '../../shared/command';
 import { abortCommand } from '../../../terminal/command-error';
 import type { ExpandOptions } from '../../shared/expand-options';
 import type { Output } from '../../shared/output';
-import { findSchema } from '../../configs/find-schema';
+import { createSchemaLookup } from '../../configs/find-schema';
 import type { StoredConfig } from '../../shared/stored-config';
 import { inferTypes, wholeContent } from '../../configs/infer-types';
 import type { Project } from '../../../api/find-project';
@@ -86,7 +86,7 @@ export async function compareDirectory(
   let baseline: Baseline;
   if (base === undefined) {
     const record = await readRecord();
-    const mergeBase = new PulledMergeBase(api, project, git, record);
+    const mergeBase = new PulledMergeBase(api, project, git, record, asOf !== undefined);
     baseline = { mergeBase, pulledVersions: record, workingCopy: record };
   } else {
     if (!git) abortCommand('failed', `--base requires a git checkout, but ${gitOrError as string}`);
@@ -104,7 +104,8 @@ export async function compareDirectory(
 
   const query = { include: 'content', at: asOf };
   const allConfigs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, query);
-  const isRequested = (key: string): boolean => keys.length === 0 || keys.includes(key);
+  const requestedKeys = new Set(keys);
+  const isRequested = (key: string): boolean => keys.length === 0 || requestedKeys.has(key);
   const linkedFiles = await findLinkedFiles(
     allConfigs.filter(({ key }) => isRequested(key)),
     { files: allFiles, mergeBase: baseline.mergeBase, hasExplicitKeys: keys.length > 0 },
@@ -152,6 +153,7 @@ export async function convertUntypedValues(
   schemas: SchemasFile,
 ): Promise<readonly Step[]> {
   const convertedSteps: Step[] = [];
+  const findSchemaId = createSchemaLookup(api);
   for (const step of steps) {
     if (step.kind === 'delete' || !step.local.isUntyped) {
       convertedSteps.push(step);
@@ -161,7 +163,7 @@ export async function convertUntypedValues(
     const remote = step.kind === 'update' ? step.remote : undefined;
     const schemaName = schemas.get(local.key);
     let schemaId = remote?.schemaId;
-    if (schemaName !== undefined) schemaId ??= await findSchema(api, schemaName);
+    if (schemaName !== undefined) schemaId ??= await findSchemaId(schemaName);
     // If a new config has no known schema, its values remain strings.
     let { value } = local;
     if (schemaId !== undefined) value = await inferTypes(api, schemaId, value, wholeContent(remote?.content));

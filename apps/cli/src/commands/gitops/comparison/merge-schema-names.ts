@@ -1,7 +1,7 @@
 import { type JsonValue, valueAt } from '@config-guardian/values';
 import type { Context } from '../../shared/command';
 import { quoteForShell } from '../../../terminal/shell-quoting';
-import { fetchSchemaNames } from '../../configs/find-schema';
+import { schemaNameOf } from '../../shared/stored-config';
 import { FormatError } from '../../../files/file-format';
 import { decodeFile } from '../../../files/file-text';
 import { yamlFile } from '../../../files/yaml-file';
@@ -15,14 +15,11 @@ import { type SchemasFile, schemasFileName } from '../directory/schemas-file';
  * pull is kept. If no pull is recorded, as in a new clone, edits are detected against the last commit.
  */
 export async function mergeSchemaNames(
-  { api, out, targetFlags }: Context,
+  { out, targetFlags }: Context,
   { serverConfigs, pulledVersions, git, files }: Comparison,
   schemas: SchemasFile,
 ): Promise<ReadonlyMap<string, string>> {
-  const configs = [...serverConfigs.values()];
-  const schemaIds = configs.map(({ schemaId }) => schemaId);
-  const namesById = await fetchSchemaNames(api, schemaIds);
-  const serverNames = new Map(configs.map(({ key, schemaId }) => [key, namesById.get(schemaId) as string]));
+  const serverNames = new Map(Array.from(serverConfigs, ([key, config]) => [key, schemaNameOf(config)]));
   let committedNames: JsonValue | undefined;
   for (const [key, serverName] of serverNames) {
     const localName = schemas.get(key) ?? serverName;

@@ -1,8 +1,8 @@
 import type { Api } from '../../../api/api';
 import type { ApiSchemas } from '../../../api/api-schemas';
-import { listRevisions } from '../../shared/revisions';
 import type { Project } from '../../../api/find-project';
 import { parseCommitNote } from './commit-notes';
+import { ConfigWrites } from './config-writes';
 import { type GitFolder, shortHash } from './git-folder';
 
 interface AppliedCommit {
@@ -15,13 +15,17 @@ interface AppliedCommit {
  * reverting changes when it is rerun, or when it runs after the job of a newer commit.
  */
 export class AppliedCommits {
+  readonly #writes: ConfigWrites;
+
   constructor(
     private readonly api: Api,
     private readonly project: Project,
     private readonly git: GitFolder,
     /** Called when the server has a config from a newer commit than the one that is checked out. */
     private readonly onStaleCheckout: (reason: string) => void,
-  ) {}
+  ) {
+    this.#writes = new ConfigWrites(api, project);
+  }
 
   /** Returns the configs that were applied from commits after `base`, for example by a job that failed halfway. */
   async findKeysAfter(base: string): Promise<ReadonlySet<string>> {
@@ -40,8 +44,7 @@ export class AppliedCommits {
   /** Returns the latest ancestor of HEAD that this config was applied from, and the version that it created. */
   async findLatest(key: string): Promise<AppliedCommit | undefined> {
     const { head, headTime } = this.git;
-    const revisions = listRevisions(this.api, this.project, key, { pageSize: 50, content: false });
-    for await (const { note, createdAt, version } of revisions) {
+    for await (const { note, createdAt, version } of this.#writes.list(key)) {
       const commit = parseCommitNote(note);
       if (commit === undefined) continue;
       const isAncestor = await this.git.isAncestor(commit, head);

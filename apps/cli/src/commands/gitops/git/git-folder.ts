@@ -22,6 +22,7 @@ type FailureListener = (reason: string) => void;
 export class GitFolder {
   readonly #cache = new Map<string, Promise<ReadonlyMap<string, CommittedConfig>>>();
   readonly #queries = new Map<string, Promise<GitResult>>();
+  readonly #ancestries = new Map<string, Promise<boolean | undefined>>();
   readonly #mergeBases = new Map<string, string | undefined>();
 
   private constructor(
@@ -77,7 +78,14 @@ export class GitFolder {
   }
 
   /** Whether `commit` is an ancestor of `descendant`, or the same commit. Undefined if either is not in this clone. */
-  async isAncestor(commit: string, descendant: string): Promise<boolean | undefined> {
+  isAncestor(commit: string, descendant: string): Promise<boolean | undefined> {
+    const range = `${commit}..${descendant}`;
+    const result = this.#ancestries.get(range) ?? this.#checkAncestry(commit, descendant);
+    this.#ancestries.set(range, result);
+    return result;
+  }
+
+  async #checkAncestry(commit: string, descendant: string): Promise<boolean | undefined> {
     const result = await runGit(this.directory, ['merge-base', '--is-ancestor', commit, descendant]);
     if (!hasFailed(result)) return result.code === 0;
     const hasBoth = (await this.resolveCommit(commit)) && (await this.resolveCommit(descendant));

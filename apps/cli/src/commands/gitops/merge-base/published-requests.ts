@@ -1,8 +1,10 @@
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
 import type { Api } from '../../../api/api';
 import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import type { ChangeRequest } from '../../change-requests/change-request';
-import type { GitFolder } from '../git/git-folder';
+import { GitFolder } from '../git/git-folder';
 import { PulledVersions } from './pulled-versions';
 
 type PublishedItems = readonly ApiSchemas['ChangesetItemDto'][];
@@ -14,6 +16,13 @@ export const awaitsPublication = ({ state }: Pick<ChangeRequest, 'state'>): bool
 export const wasPublished = ({ state, isLive }: Pick<ChangeRequest, 'state' | 'isLive'>): boolean =>
   state === 'published' || state === 'ended' || isLive;
 
+/** The first pull creates its directory, so only the parent can tell at which commit the files are received. */
+async function findFutureHead(directory: string): Promise<string | undefined> {
+  if (existsSync(directory)) return undefined;
+  const parent = await GitFolder.open(dirname(directory), () => undefined);
+  return parent instanceof GitFolder ? parent.head : undefined;
+}
+
 /**
  * Reads the record of what each file is based on, and updates it for the change requests that were published since the
  * last run. Otherwise their edits would look like changes that someone else made on the server.
@@ -22,7 +31,7 @@ export async function readPulledVersions(
   api: Api,
   { directory, project, git, branch }: { directory: string; project: { id: string }; git?: GitFolder; branch: string },
 ): Promise<PulledVersions> {
-  const pulledVersions = new PulledVersions(directory, project.id, git?.head);
+  const pulledVersions = new PulledVersions(directory, project.id, git?.head ?? (await findFutureHead(directory)));
   for (const id of pulledVersions.requestIdsOf(branch)) {
     const items = await fetchOutcome(api, id).catch((error: unknown) => {
       // The change request was lost in a restore from a backup.

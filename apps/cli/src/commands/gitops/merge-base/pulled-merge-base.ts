@@ -12,6 +12,7 @@ import { type StoredConfig, configUrlPath } from '../../shared/stored-config';
 import type { Project } from '../../../api/find-project';
 import { AppliedCommits } from '../git/applied-commits';
 import { committedValue } from './commit-merge-base';
+import { listDeletedKeys } from './deleted-keys';
 import { applyTitlePrefix } from '../git/commit-notes';
 import type { GitFolder } from '../git/git-folder';
 import type { LocalConfig } from '../directory/local-configs';
@@ -19,11 +20,16 @@ import { type MergeBase, BaseGoneError } from '../plan/plan';
 import type { PulledVersions } from './pulled-versions';
 
 export class PulledMergeBase implements MergeBase {
+  #appliedCommits: AppliedCommits | undefined;
+  #deletedKeys: Promise<ReadonlySet<string>> | undefined;
+
   constructor(
     private readonly api: Api,
     private readonly project: Project,
     private readonly git: GitFolder | undefined,
     private readonly pulledVersions: PulledVersions,
+    /** Set if the files are compared with an earlier state of the server. */
+    private readonly isPast: boolean,
   ) {}
 
   get keys(): Iterable<string> {
@@ -72,7 +78,8 @@ export class PulledMergeBase implements MergeBase {
     if (headValue !== undefined && isSameJsonValue(headValue, remote.content)) return { content: remote.content };
     // The server may have commits that are newer than HEAD. That is an error only with --base.
     const onNewerCommit = (): void => undefined;
-    const applied = await new AppliedCommits(this.api, this.project, git, onNewerCommit).findLatest(remote.key);
+    this.#appliedCommits ??= new AppliedCommits(this.api, this.project, git, onNewerCommit);
+    const applied = await this.#appliedCommits.findLatest(remote.key);
     const pulledVersion = this.pulledVersions.versionOf(remote.key) ?? 0;
     return applied && applied.version > pulledVersion ? { content: await valueAtCommit(applied.commit) } : undefined;
   }
@@ -95,6 +102,9 @@ export class PulledMergeBase implements MergeBase {
 
   /** Whether a file without a config may be left over from another user's deletion, instead of being new. */
   async mayBeLeftOver(key: string): Promise<boolean> {
+    this.#deletedKeys ??= listDeletedKeys(this.api, this.project);
+    // A config that is missing from an earlier state may also have been created since.
+    if (!(await this.#deletedKeys).has(key) && !this.isPast) return false;
     const latest = await listRevisions(this.api, this.project, key, { pageSize: 1, content: false }).next();
     if (latest.done) return false;
     // The config has a history but does not exist, so its last version is a deletion.
