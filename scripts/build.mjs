@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 
 export const sourceFolders = ['apps/server/src', 'libs', 'migrations'];
 /** The folders that benchmarks and other development tools are built from. */
-export const toolFolders = [...sourceFolders, 'test'];
+export const toolFolders = [...sourceFolders, 'apps/cli/src/terminal', 'test'];
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { $schema: _schema, exclude, ...options } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8'));

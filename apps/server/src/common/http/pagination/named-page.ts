@@ -36,9 +36,14 @@ export function namedPage<Row extends { readonly id: string }, Item>(
   return toPage(rows, limits, present, positionOf);
 }
 
+interface Candidate<Row> {
+  readonly row: Row;
+  readonly position: Position;
+}
+
 /**
- * Returns the first `count` rows after a position without sorting all rows. The candidates are periodically sorted and
- * cut to `count`. Any row that sorts after the last remaining candidate is then skipped with one comparison.
+ * Returns the first `count` rows after a position without sorting all rows. Comparing names is the main cost, and most
+ * rows take one comparison: with the last candidate.
  */
 function firstRowsAfter<Row>(
   after: Position | undefined,
@@ -46,18 +51,23 @@ function firstRowsAfter<Row>(
   positionOf: (row: Row) => Position,
   count: number,
 ): readonly Row[] {
-  let candidates: { readonly row: Row; readonly position: Position }[] = [];
-  let cutoff: Position | undefined;
-  const trimCandidates = (): void =>
-    void (candidates = candidates.sort((a, b) => compare(a.position, b.position)).slice(0, count));
+  const candidates: Candidate<Row>[] = [];
   for (const row of rows) {
-    const rowPosition = positionOf(row);
-    if ((after && compare(rowPosition, after) <= 0) || (cutoff && compare(rowPosition, cutoff) > 0)) continue;
-    candidates.push({ row, position: rowPosition });
-    if (candidates.length < 4 * count) continue;
-    trimCandidates();
-    cutoff = candidates.at(-1)?.position;
+    const position = positionOf(row);
+    const last = candidates[count - 1];
+    if ((last && compare(position, last.position) > 0) || (after && compare(position, after) <= 0)) continue;
+    candidates.splice(findInsertionIndex(candidates, position), 0, { row, position });
+    if (candidates.length > count) candidates.pop();
   }
-  trimCandidates();
   return candidates.map(({ row }) => row);
+}
+
+function findInsertionIndex(sorted: readonly Candidate<unknown>[], position: Position): number {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (compare((sorted[middle] as Candidate<unknown>).position, position) < 0) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
