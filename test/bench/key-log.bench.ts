@@ -16,9 +16,8 @@ import { median, printTable } from './load-run';
  * npm run bench -- key-log            ROUNDS=40
  */
 const rounds = Number(process.env['ROUNDS'] ?? 40);
-const readsPerRound = 5_000;
-/** Enough for each address to have read once. */
-const warmUpReads = 100_000;
+const readsPerRound = 2_500;
+const minWarmUpReads = 30_000;
 const connectionCount = 50;
 const minRatio = 0.97;
 
@@ -73,7 +72,8 @@ async function compare(node: NodeProcess, addressCount: number) {
   const { apiKey } = await prepareTarget(node, 0, { app: sampleConfig(1) });
   const pids = [node.pid, ...findWorkerPids(node)];
   const readers = await openReaders(node, apiKey, addressCount);
-  await readers.read(warmUpReads);
+  // Each address has then read once, so the rounds measure the rest of the hour.
+  await readers.read(Math.max(minWarmUpReads, addressCount));
   let isOn = true;
   const measure = async (withLog: boolean): Promise<number> => {
     if (withLog !== isOn) for (const pid of pids) process.kill(pid, 'SIGWINCH');
@@ -116,7 +116,11 @@ async function runCase({ name, addressCount, variables }: Case): Promise<readonl
 
 async function main(): Promise<void> {
   const rows = [];
-  for (const benchCase of cases) rows.push(await runCase(benchCase));
+  for (const benchCase of cases) {
+    const row = await runCase(benchCase);
+    process.stderr.write(`${row.join(' | ')}\n`);
+    rows.push(row);
+  }
   printTable(['reads', 'CPU µs without', 'CPU µs with', `rate (at least ${minRatio})`, 'lines', 'omitted reads'], rows);
 }
 

@@ -91,7 +91,7 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
                       {instanceCount}
                     </td>
                     <td className="col-narrow" data-label="Last used">
-                      <Box w="7.5rem" style={{ whiteSpace: 'normal' }}>
+                      <Box w="8.25rem" style={{ whiteSpace: 'normal' }}>
                         {recentlyUsed && lastUsedAt ? <RelativeTime time={lastUsedAt} /> : formatLastUse(storedUse)}
                       </Box>
                     </td>

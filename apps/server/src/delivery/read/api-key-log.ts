@@ -23,6 +23,8 @@ export const reservedAddressesPerKey = 100;
 const hourMs = 3_600_000;
 const hourCheckIntervalMs = 10_000;
 
+export const hourOf = (timeMs: number): number => Math.floor(timeMs / hourMs);
+
 /** Logs one line for each API key and client address in each hour of the clock, so that a leaked key can be traced. */
 @Injectable()
 export class ApiKeyLog implements OnModuleDestroy {
@@ -46,7 +48,7 @@ export class ApiKeyLog implements OnModuleDestroy {
     const { addresses } = hourOfKey;
     if (addresses.has(clientAddress)) return;
     const address = plainAddressOf(clientAddress) ?? 'unknown';
-    if (addresses.has(address)) return;
+    if (address !== clientAddress && addresses.has(address)) return;
     if (!this.#hasRoomAfter(addresses.size)) return this.#omit(key, hourOfKey, requestCount);
     // A substring keeps its whole header in memory, and a copy does not.
     addresses.add(Buffer.from(address).toString());
@@ -75,7 +77,7 @@ export class ApiKeyLog implements OnModuleDestroy {
   }
 
   #advanceTo(nowMs: number): void {
-    const hour = Math.floor(nowMs / hourMs);
+    const hour = hourOf(nowMs);
     if (hour === this.#hour) return;
     this.#endHour();
     this.#hour = hour;

@@ -20,6 +20,8 @@ describe('createClientAddressResolver', () => {
     ['loopback', '::ffff:127.0.0.1', '192.0.2.1', '192.0.2.1'],
     ['loopback', '192.0.2.7', '192.0.2.1', '192.0.2.7'],
     ['loopback', '127.0.0.1', undefined, '127.0.0.1'],
+    ['loopback', '127.0.0.1', '', '127.0.0.1'],
+    ['loopback', '127.0.0.1', '192.0.2.1, 127.0.0.2', '192.0.2.1'],
     ['loopback', undefined, '192.0.2.1', ''],
   ])(
     'with TRUST_PROXY=%s, peer %s and X-Forwarded-For %s, returns %s as Express does',

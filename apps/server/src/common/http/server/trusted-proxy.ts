@@ -41,6 +41,13 @@ export function createSecureRequestCheck(
 export function createClientAddressResolver(trustProxy: TrustProxy): (request: IncomingMessage) => string {
   if (trustProxy === false) return ({ socket }) => socket.remoteAddress ?? '';
   const isTrusted = compileTrust(trustProxy);
-  // A closed socket no longer has a remote address.
-  return (request) => (request.socket.remoteAddress === undefined ? '' : proxyAddr(request, isTrusted));
+  return (request) => {
+    const { remoteAddress } = request.socket;
+    // A closed socket no longer has a remote address.
+    if (remoteAddress === undefined) return '';
+    // Every read on the fast path gets here, and behind one proxy the header needs no parsing.
+    const forwardedFor = request.headers['x-forwarded-for'];
+    const isOneAddress = typeof forwardedFor === 'string' && forwardedFor !== '' && !forwardedFor.includes(',');
+    return isOneAddress && isTrusted(remoteAddress, 0) ? forwardedFor : proxyAddr(request, isTrusted);
+  };
 }
