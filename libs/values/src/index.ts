@@ -102,7 +102,7 @@ export {
   textOf,
 } from './json/templates';
 export type { TemplateFilter, TemplatePart } from './json/templates';
-export { maxFileDepth, maxFileMiB, tooDeepMessage } from './formats/file-limits';
+export { maxFileContentBytes, maxFileDepth, maxFileMiB, tooDeepMessage, tooLargeMessage } from './formats/file-limits';
 export { formatNames, formatOfFileName, isFormatName } from './formats/file-names';
 export type { FormatName } from './formats/file-names';
 export { metadataKeywords } from './json/metadata-keywords';

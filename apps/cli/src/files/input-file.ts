@@ -1,4 +1,6 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { jsonText, maxFileContentBytes, tooLargeMessage } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
 import { abortCommand } from '../terminal/command-error';
 import type { InputLimit } from '../terminal/input-limit';
 import { inputLimits, readStandardInput } from '../terminal/input-limit';
@@ -26,6 +28,11 @@ export const readConfigBytes = (path: string): Buffer => readUpTo(path, inputLim
 /** For a file that comes from elsewhere, such as a commit. Throws `FormatError`. */
 export function requireConfigSize(bytes: Buffer): void {
   if (bytes.length > inputLimits.value.maxBytes) rejectSize();
+}
+
+/** Fails before a value that no server accepts is compared, checked and sent. Throws `FormatError`. */
+export function requireStorableSize(value: JsonValue): void {
+  if (Buffer.byteLength(jsonText(value)) > maxFileContentBytes) throw new FormatError(tooLargeMessage);
 }
 
 function rejectSize(): never {

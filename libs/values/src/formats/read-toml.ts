@@ -5,11 +5,23 @@ import { getOwnField, setOwnField } from '../json/json-value';
 import { parseStored } from '../json/parse-json';
 import { formatCodePoint } from '../json/syntax-hints';
 import { FileFormatError } from './file-format-error';
-import { maxFileDepth, tooDeepMessage } from './file-limits';
+import { maxFileContentBytes, maxFileDepth, tooDeepMessage, tooLargeMessage } from './file-limits';
 import { commentOrString, parseWithLongStrings } from './long-toml-strings';
 
 /** Reads TOML 1.0 or 1.1. Dates and times become strings as written, and numbers keep every digit. */
-export const readToml = (text: string): JsonObject => valueOfDocument(parseToml(text));
+export function readToml(text: string): JsonObject {
+  // The syntax tree takes several kilobytes for each value, so a file within its size limit could fill the memory.
+  if (minJsonLength(text) > maxFileContentBytes) throw new FileFormatError(tooLargeMessage);
+  return valueOfDocument(parseToml(text));
+}
+
+/** A lower bound. A field takes at least its name, two quotes and a colon, and a comma follows a value. */
+function minJsonLength(text: string): number {
+  let length = 0;
+  for (const [, name] of text.replace(commentOrString, '_').matchAll(/(?<![\w-])([\w-]+)[ \t]*=|,/g))
+    length += name === undefined ? 1 : name.length + 3;
+  return length;
+}
 
 export function parseToml(text: string): AST.TOMLTopLevelTable {
   try {

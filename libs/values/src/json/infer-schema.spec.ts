@@ -1,5 +1,5 @@
-import { parseStored } from './parse-json';
 import { inferSchema } from './infer-schema';
+import { parseJson, parseStored } from './parse-json';
 
 it.each([
   ['"text"', { type: 'string' }],
@@ -20,4 +20,9 @@ it.each([
 
 it('treats $template as a field of plain data', () => {
   expect(inferSchema([{ $template: 'a' }], { isPlainData: true })).toMatchObject({ items: { type: 'object' } });
+});
+
+it('stays within the default depth limit for a value that is nested as deeply as that allows', () => {
+  const value = parseStored(`${'{"a":'.repeat(100)}1${'}'.repeat(100)}`);
+  expect(() => parseJson(JSON.stringify(inferSchema(value)), { maxDepth: 100 })).not.toThrow();
 });

@@ -10,15 +10,20 @@ import { isSecretOrTemplate } from './secret-references';
  * because a malformed one is off.
  */
 export const inferSchema = (value: JsonValue, { isPlainData = false } = {}): JsonObject =>
-  schemaOf([value], isPlainData);
+  schemaOf([value], isPlainData, 0);
+
+/** Each level of objects adds two to the schema, which may have 100 levels by default. Deeper values get only a type. */
+const maxDescribedDepth = 40;
 
 /** Returns one schema for all values that appear in the same position, such as the items of an array. */
-function schemaOf(samples: readonly JsonValue[], isPlainData: boolean): JsonObject {
+function schemaOf(samples: readonly JsonValue[], isPlainData: boolean, depth: number): JsonObject {
   if (samples.every((sample) => targetedFlagOf(sample) !== undefined)) return flagSchema;
   // The types of a malformed flag would reject its repair.
   if (samples.every(hasFlagMarker)) return { type: 'object' };
   const types = [...new Set(samples.map((sample) => typeOf(sample, isPlainData)))];
-  if (types.every((type) => type === 'null')) return {};
+  if (types.every((name) => name === 'null')) return {};
+  const type = types.length === 1 ? (types[0] ?? null) : types;
+  if (depth === maxDescribedDepth) return { type };
   const samplesByField = new Map<string, JsonValue[]>();
   for (const sample of samples) {
     if (typeOf(sample, isPlainData) !== 'object') continue;
@@ -30,13 +35,13 @@ function schemaOf(samples: readonly JsonValue[], isPlainData: boolean): JsonObje
   }
   const items = samples.filter(isJsonArray).flat();
   return {
-    type: types.length === 1 ? (types[0] ?? null) : types,
+    type,
     ...(samplesByField.size > 0 && {
       properties: Object.fromEntries(
-        [...samplesByField].map(([name, fields]) => [name, schemaOf(fields, isPlainData)]),
+        [...samplesByField].map(([name, fields]) => [name, schemaOf(fields, isPlainData, depth + 1)]),
       ),
     }),
-    ...(items.length > 0 && { items: schemaOf(items, isPlainData) }),
+    ...(items.length > 0 && { items: schemaOf(items, isPlainData, depth + 1) }),
   };
 }
 

@@ -1,5 +1,11 @@
 import type { FormatName, JsonValue } from '@config-guardian/values';
-import { formatOfFileName, specialSpaceInName, textOf, placeholderNames } from '@config-guardian/values';
+import {
+  formatOfFileName,
+  specialSpaceInName,
+  textOf,
+  placeholderNames,
+  tooLargeMessage,
+} from '@config-guardian/values';
 import { findEnvReferences, parseEnv } from '@config-guardian/values/formats';
 import type { EnvReference } from '@config-guardian/values/formats';
 import type { ExpandOptions } from '../shared/expand-options';
@@ -8,7 +14,7 @@ import { printMessage, toLines } from '../../terminal/terminal-text';
 import type { FileValue } from '../../files/file-formats';
 import { createLineFinder, decodeConfigFile, fileFormats, readConfigFile, textAdvice } from '../../files/file-formats';
 import { FormatError } from '../../files/file-format';
-import { describeInput, readInput } from '../../files/input-file';
+import { describeInput, readInput, requireStorableSize } from '../../files/input-file';
 import { findLostSyntax } from '../../files/lost-syntax';
 
 export interface InputValue extends FileValue {
@@ -89,6 +95,7 @@ function parseFile(
   const atLine = (line: number | undefined): string => (line ? `${name}, line ${line}` : name);
   try {
     const { value, isUntyped, format, warnings } = readConfigFile(name, bytes, requestedFormat, expand);
+    requireStorableSize(value);
     for (const { line, message } of warnings) printMessage(`Warning: ${atLine(line)}: ${message}`);
     if (format === 'text') return { value, isUntyped, isImpliedText: requestedFormat === undefined };
     const findLine = createLineFinder(format, bytes);
@@ -104,7 +111,7 @@ function parseFile(
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
     // The errors of .env files quote only names, but those of other parsers may quote a value.
-    if (hasPasswords && (requestedFormat ?? formatOfFileName(name)) !== 'env')
+    if (hasPasswords && error.message !== tooLargeMessage && (requestedFormat ?? formatOfFileName(name)) !== 'env')
       abortCommand(
         'differs',
         `${atLine(error.line)}: Invalid syntax. With --secrets, cg hides the details, which may quote a password.`,

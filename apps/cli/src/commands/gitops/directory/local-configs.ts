@@ -15,7 +15,7 @@ import { abortCommand } from '../../../terminal/command-error';
 import { quoteForShell } from '../../../terminal/shell-quoting';
 import { FormatError } from '../../../files/file-format';
 import { type Expand, readConfigFile } from '../../../files/file-formats';
-import { readConfigBytes } from '../../../files/input-file';
+import { readConfigBytes, requireStorableSize } from '../../../files/input-file';
 import { resolveLinkTarget } from '../../../files/link-target';
 import { systemErrorReason } from '../../../files/system-error';
 import { type FileMapping, isAllowedPath, mappingsFileName, readMappings } from './file-mappings';
@@ -141,7 +141,9 @@ export function readFiles(directory: string, keys: readonly string[], expand?: E
     pathsByKey.set(key, path);
     try {
       const bytes = readConfigBytes(path);
-      configs.set(key, { ...file, bytes, ...parseConfigFile(file, bytes, expand) });
+      const content = parseConfigFile(file, bytes, expand);
+      requireStorableSize(content.value);
+      configs.set(key, { ...file, bytes, ...content });
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;
       invalidFiles.push({ ...file, message: error.describeAt(path) });
