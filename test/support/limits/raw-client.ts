@@ -5,7 +5,7 @@ export interface RawRequest {
    * JSON text, because large bodies are cheaper to write than to build, and may contain numbers that JavaScript cannot
    * represent.
    */
-  readonly body?: string;
+  readonly body?: string | Uint8Array<ArrayBuffer>;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -22,7 +22,7 @@ const maxKeptBytes = 32 * 1024 ** 2;
 export class RawClient {
   private constructor(
     readonly url: string,
-    private readonly token: string,
+    readonly token: string,
   ) {}
 
   static async logIn(url: string, password: string): Promise<RawClient> {

@@ -23,6 +23,13 @@ export class SmallHeapNode {
   readonly #directory = temporaryDirectory();
   #node: NodeProcess | undefined;
 
+  constructor(private readonly extraVariables: Readonly<Record<string, string>> = {}) {}
+
+  get pid(): number {
+    if (!this.#node) throw new Error('the node has not been started');
+    return this.#node.pid;
+  }
+
   get output(): string {
     return this.#node?.output ?? '';
   }
@@ -31,7 +38,10 @@ export class SmallHeapNode {
   async ensureReady(): Promise<void> {
     if (await this.#node?.isReady()) return;
     await this.#node?.kill();
-    this.#node = await NodeProcess.onTestServer(mkdtempSync(join(this.#directory.path, 'node-')), variables);
+    this.#node = await NodeProcess.onTestServer(mkdtempSync(join(this.#directory.path, 'node-')), {
+      ...variables,
+      ...this.extraVariables,
+    });
     await this.#node.start();
     this.client = await RawClient.logIn(this.#node.url, adminPassword);
   }
@@ -41,8 +51,13 @@ export class SmallHeapNode {
   readonly post = (path: string, body: string | object): Promise<RawResponse> =>
     this.client.sendUntilServed({ method: 'POST', path, body: typeof body === 'string' ? body : JSON.stringify(body) });
 
-  async close(): Promise<void> {
+  /** `ensureReady` then starts a new node. */
+  async stop(): Promise<void> {
     await this.#node?.kill();
+  }
+
+  async close(): Promise<void> {
+    await this.stop();
     this.#directory.remove();
   }
 }

@@ -1,0 +1,3 @@
+import { runLimitCases } from '../../support/limits/documented/run-limit-cases';
+
+runLimitCases('slow');
