@@ -51,5 +51,10 @@ export const exclusions: Readonly<Record<string, readonly string[]>> = {
     ...commands('cluster status, cluster add, cluster promote, cluster remove, completion'),
     ...['listProblems', 'getMetrics'],
   ],
+  'It lists the projects that can no longer be restored, which takes longer than a run.': [
+    'listDeletedProjects',
+    'cg project erase',
+  ],
+  'It looks up at most 100 users of an identity provider by ID.': ['getPeople'],
   'It sends one request, whose operation is measured.': commands('api, schema change'),
 };

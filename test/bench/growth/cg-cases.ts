@@ -12,6 +12,8 @@ interface CommandCase {
   readonly exitCode?: number;
   /** Finds the number of items in the summary of a command that does not print them. */
   readonly count?: RegExp;
+  /** Holds the result, in place of the output. */
+  readonly outputFile?: string;
   /** Returns the arguments that follow the command's name. */
   readonly prepare: (company: Company, shell: CommandLine) => Arguments | Promise<Arguments>;
 }
@@ -21,7 +23,7 @@ let latestShell: CommandLine | undefined;
 
 export const removeFiles = (): void => latestShell?.remove();
 
-function defineCase(command: string, { variant, exitCode = 0, count, prepare }: CommandCase): GrowthCase {
+function defineCase(command: string, { variant, exitCode = 0, count, outputFile, prepare }: CommandCase): GrowthCase {
   return {
     subject: `cg ${command}`,
     variant,
@@ -33,7 +35,8 @@ function defineCase(command: string, { variant, exitCode = 0, count, prepare }: 
       return async () => {
         const { code, out, err, requests } = await recordRequests(shell, ...args);
         if (code !== exitCode) throw new Error(`cg ${command} exited with ${code}: ${err.slice(-1_000)}`);
-        const amount = count ? Number(count.exec(out + err)?.[1]) : out.length + err.length;
+        const text = outputFile ? shell.read(outputFile) : out + err;
+        const amount = count ? Number(count.exec(text)?.[1]) : text.length;
         return { amount, requestCount: requests.length };
       };
     },
@@ -60,7 +63,7 @@ export const cgLists: readonly GrowthCase[] = [
     exitCode: 1,
     prepare: ({ earlier }) => ['--as-of', earlier, '-p', 'shop'],
   }),
-  list('types', '-p shop'),
+  defineCase('types', { outputFile: 'configs.ts', prepare: () => ['-p', 'shop'] }),
   list('secret list', '-p vault'),
   list('requests', '-p reviews'),
   list('rollout list', '-p fleet --limit 200'),
@@ -70,7 +73,6 @@ export const cgLists: readonly GrowthCase[] = [
   list('share list', '-p platform'),
   list('link list', '-p consumer'),
   list('project list'),
-  list('project erase'),
   list('schema list'),
   list('user list'),
   list('user leftovers', 'admin@example.com'),

@@ -1,4 +1,5 @@
 import type { ValueTableDto } from '../../../apps/server/src/views/value-table/value-table.dto';
+import { ConfigSearch } from '../../../apps/server/src/content/configs/search/config-search';
 import { aWorld } from '../../support/node/world';
 import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
 
@@ -39,6 +40,21 @@ describe('values by environment', () => {
     while (pages.at(-1)?.nextCursor) pages.push(await list(`${query}&cursor=${pages.at(-1)?.nextCursor}`));
     return pages.map(({ items }) => items.map(({ key }) => key));
   };
+
+  it('scans the keys once for all pages, and again after a change', async () => {
+    await createEverywhere({ a: 1, c: 1, e: 1 });
+    const { nextCursor } = await list('limit=1');
+    const keysAfterFirst = async () => (await list(`cursor=${nextCursor}`)).items.map(({ key }) => key);
+    const scan = jest.spyOn(ConfigSearch.prototype, 'scan');
+    try {
+      expect(await keysAfterFirst()).toEqual(['c', 'e']);
+      expect(scan).not.toHaveBeenCalled();
+    } finally {
+      scan.mockRestore();
+    }
+    await world.aConfig(production, schema, 'd', 1);
+    expect(await keysAfterFirst()).toEqual(['c', 'd', 'e']);
+  });
 
   it('lists differing fields first, and keeps every digit', async () => {
     await createEverywhere({ app: { on: true, pool: { size: 1 }, hosts: ['a'], text: 'a\nb' } });

@@ -1,16 +1,15 @@
 import type { Deadline } from '../../common/deadline';
 import { TimeSlicer } from '../../common/time-slicer';
-import { parseCursorKey } from '../../content/configs/config-list';
 import { ConfigSearch } from '../../content/configs/search/config-search';
 import type { ConfigMatcher } from '../../content/configs/search/config-search';
 import { configs } from '../../content/configs/tables/configs.table';
 import type { StateView } from '../../storage/consensus/state/state';
-import { sortNaturally } from './natural-keys';
+import { type SortedKeys, sortNaturally } from './natural-keys';
 import type { ValueFolderDto, ValuesQuery } from './value-table.dto';
 
 export interface KeyListing {
-  /** The matching keys after the cursor: an exact match first, then in natural order. */
-  readonly keys: Iterable<string>;
+  /** The matching keys: an exact match first, then in natural order. */
+  readonly keysAfter: SortedKeys;
   readonly total: number;
   readonly folderOf: (key: string) => ValueFolderDto | undefined;
 }
@@ -28,10 +27,9 @@ class EveryConfig implements ConfigMatcher {
 export async function listKeys(
   state: () => StateView,
   projectIds: readonly string[],
-  { key: onlyKey, q = '', prefix = '', cursor }: ValuesQuery,
+  { key: onlyKey, q = '', prefix = '' }: ValuesQuery,
   deadline: Deadline,
 ): Promise<KeyListing> {
-  const after = cursor === undefined ? undefined : parseCursorKey(cursor);
   const isExactMatch = (key: string): boolean => key.length === q.length && key.toLowerCase() === q.toLowerCase();
   // An exact match leaves its folder, because the rows of a folder must be adjacent.
   const folderPrefixOf = (key: string): string =>
@@ -55,7 +53,7 @@ export async function listKeys(
     }
   }
   return {
-    keys: await sortNaturally(keys, after, isExactMatch),
+    keysAfter: await sortNaturally(keys, isExactMatch),
     total: keys.size,
     folderOf: (key) => {
       const count = counts.get(folderPrefixOf(key)) ?? 0;

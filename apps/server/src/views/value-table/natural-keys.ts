@@ -18,33 +18,35 @@ const sortKeyOf = (key: string): string =>
     })
     .join(' ');
 
-/**
- * Sorts the keys that follow `after`, pinned ones first. Short runs are sorted in time slices, and merged only as far
- * as they are read.
- */
-export async function sortNaturally(
-  keys: Iterable<string>,
-  after?: string,
-  isPinned?: (key: string) => boolean,
-): Promise<Iterable<string>> {
+/** Yields the sorted keys that follow `after`, which need not be one of them. */
+export type SortedKeys = (after?: string) => Iterable<string>;
+
+type Run = readonly { readonly key: string; readonly sortKey: string }[];
+
+/** Sorts the keys, pinned ones first. Short runs are sorted in time slices, and merged only as far as they are read. */
+export async function sortNaturally(keys: Iterable<string>, isPinned?: (key: string) => boolean): Promise<SortedKeys> {
   const rankedKeyOf = (key: string): string => `${isPinned?.(key) ? 0 : 1}${sortKeyOf(key)}`;
-  const start = after === undefined ? '' : rankedKeyOf(after);
   const runs = await mapInSlices([...inBatches(keys, runLimits, () => 0)], (run) =>
-    run
-      .map((key) => ({ key, sortKey: rankedKeyOf(key) }))
-      .filter(({ sortKey }) => sortKey > start)
-      .sort((a, b) => (a.sortKey < b.sortKey ? 1 : -1)),
+    run.map((key) => ({ key, sortKey: rankedKeyOf(key) })).sort((a, b) => (a.sortKey < b.sortKey ? -1 : 1)),
   );
-  return mergeRuns(runs);
+  return (after) => mergeRuns(runs, after === undefined ? '' : rankedKeyOf(after));
 }
 
-type DescendingRun = { readonly key: string; readonly sortKey: string }[];
+interface Reader {
+  readonly run: Run;
+  /** -1 if no key of the run follows the start. */
+  position: number;
+}
 
-function* mergeRuns(runs: readonly DescendingRun[]): Generator<string> {
-  const headOf = (run: DescendingRun): string => run.at(-1)?.sortKey ?? '\uffff';
+function* mergeRuns(runs: readonly Run[], start: string): Generator<string> {
+  const readers = runs.map((run): Reader => ({ run, position: run.findIndex(({ sortKey }) => sortKey > start) }));
+  const headOf = ({ run, position }: Reader): string => run[position]?.sortKey ?? '\uffff';
+  const exhausted: Reader = { run: [], position: 0 };
   for (;;) {
-    const next = runs.reduce((least, run) => (headOf(run) < headOf(least) ? run : least), []).pop();
+    const reader = readers.reduce((least, other) => (headOf(other) < headOf(least) ? other : least), exhausted);
+    const next = reader.run[reader.position];
     if (!next) return;
+    reader.position += 1;
     yield next.key;
   }
 }

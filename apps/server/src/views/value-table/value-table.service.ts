@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { LRUCache } from 'lru-cache';
 import { createHash } from 'node:crypto';
 import { lengthOf } from '../../common/threads/jobs';
 import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
@@ -22,6 +23,7 @@ import { tableJobs } from './compare-fields';
 import { listKeys } from './key-listing';
 import type { KeyListing } from './key-listing';
 import { MarkSources, readCell } from './mark-sources';
+import { parseCursorKey } from '../../content/configs/config-list';
 import type { CellState, LoadedMarks } from './mark-sources';
 import type { ValueColumnDto, ValueRowDto, ValuesQuery, ValuesRevisionDto, ValueTableDto } from './value-table.dto';
 
@@ -32,6 +34,7 @@ const maxRowLength = 24 * 1024 ** 2;
 const maxPageBytes = 1024 ** 2;
 /** The number of configs whose history is read with one query. */
 const batchSize = 25;
+const listingLimits = { keys: 200_000, listings: 100, ageMs: 60_000 } as const;
 
 interface Candidate {
   readonly key: string;
@@ -48,6 +51,15 @@ interface TableScope {
 /** Lists the values of a base project and its environments side by side. */
 @Injectable()
 export class ValueTableService {
+  /** Later pages reuse the listing while the revision is the same. Otherwise each page would sort all keys again. */
+  readonly #listings = new LRUCache<string, KeyListing>({
+    max: listingLimits.listings,
+    maxSize: listingLimits.keys,
+    sizeCalculation: ({ total }) => total + 1,
+    ttl: listingLimits.ageMs,
+    ttlAutopurge: true,
+  });
+
   constructor(
     private readonly consensus: ConsensusService,
     private readonly marks: MarkSources,
@@ -60,13 +72,12 @@ export class ValueTableService {
     const { revision, environments: readable } = this.revisionOf(projectId, context);
     const columns = selectColumns(readable, query.environments);
     const parentId = readable.find(({ environment }) => environment === null)?.id;
-    const listing = await listKeys(
-      () => this.consensus.state,
-      readable.map(({ id }) => id),
-      query,
-      context.deadline,
-    );
+    const listingId = JSON.stringify([revision, query.key, query.q, query.prefix]);
+    const reused = query.cursor === undefined ? undefined : this.#listings.get(listingId);
+    const projectIds = readable.map(({ id }) => id);
+    const listing = reused ?? (await listKeys(() => this.consensus.state, projectIds, query, context.deadline));
     const page = await this.#fillPage({ columns, parentId, listing }, query);
+    if (page.nextCursor !== null) this.#listings.set(listingId, listing);
     return { revision, environments: columns, total: listing.total, ...page };
   }
 
@@ -151,7 +162,8 @@ export class ValueTableService {
     const slicer = new TimeSlicer();
     let batch: (Candidate & { readonly previousKey: string })[] = [];
     let [previousKey, length] = ['', 0];
-    for (const key of listing.keys) {
+    const after = query.cursor === undefined ? undefined : parseCursorKey(query.cursor);
+    for (const key of listing.keysAfter(after)) {
       if (slicer.isOver) await slicer.next();
       if (!isHidden(key) && (!query.differing || this.#mayDiffer(columns, key))) {
         const cells = columns.map(({ id }) => readCell(this.consensus.state, id, key, parentId));
