@@ -365,7 +365,7 @@ tests:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, use: api, severity: warning }
             exp_annotations:
               summary: 'The api certificate of a expires in 11d 13h 36m 40s.'
-              description: 'Replace the certificate files. The node reloads them without a restart.'
+              description: 'The date covers intermediates and the CA of peers. Replace the files, which the node reloads without a restart.'
               runbook_url: docs/runbook.md#configguardiancertificateexpires
       - eval_time: 10m
         alertname: ConfigGuardianCertificateExpiresSoon

@@ -358,7 +358,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The {{ $labels.use }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}.'
-          description: 'Replace the certificate files. The node reloads them without a restart.'
+          description: 'The date covers intermediates and the CA of peers. Replace the files, which the node reloads without a restart.'
           runbook_url: docs/runbook.md#configguardiancertificateexpires
       - alert: ConfigGuardianCertificateExpiresSoon
         expr: config_guardian_certificate_expiry_seconds{job="config-guardian"} - time() < 3 * 86400

@@ -14,6 +14,8 @@ const objectId = (hex: string): Buffer => der(0x06, Buffer.from(hex, 'hex'));
 const bits = (content: Buffer): Buffer => der(0x03, Buffer.from([0]), content);
 const ECDSA_WITH_SHA256 = sequence(objectId('2a8648ce3d040302'));
 const [COMMON_NAME, BASIC_CONSTRAINTS, SUBJECT_ALT_NAME] = ['550403', '551d13', '551d11'];
+const EXTENDED_KEY_USAGE = '551d25';
+const KEY_USAGES = { serverAuth: '2b06010505070301', clientAuth: '2b06010505070302' };
 const TRUE = der(0x01, Buffer.from([0xff]));
 
 function nameOf(commonName: string): Buffer {
@@ -63,23 +65,47 @@ function certificate(
     .join('\n')}\n-----END CERTIFICATE-----\n`;
 }
 
-/** Creates a CA. `issue` returns the TLS options for a transport. */
-export function aCertificateAuthority(name: string) {
-  const authority = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const issuer = { name, key: authority.privateKey };
-  const { publicKey } = authority;
-  const ca = certificate({ name, publicKey }, issuer, [extension(BASIC_CONSTRAINTS!, true, sequence(TRUE))]);
-  /** `time` sets the validity period, in a format such as 20201231235959Z. */
-  const issue = (host: string, time: Pick<Subject, 'from' | 'until'> = {}) => {
+/** The validity period, in a format such as 20201231235959Z. */
+type Validity = Pick<Subject, 'from' | 'until'>;
+
+interface IssueOptions extends Validity {
+  /** The extended key usages. Without them, the certificate may be used for any purpose. */
+  readonly usages?: readonly (keyof typeof KEY_USAGES)[];
+}
+
+export interface TestAuthority {
+  readonly ca: string;
+  /** Returns the TLS options for a transport. */
+  readonly issue: (host: string, options?: IssueOptions) => { cert: string; key: string; ca: string };
+  /** Creates a CA that this one has signed. */
+  readonly intermediate: (name: string, validity?: Validity) => TestAuthority;
+  /** Returns another certificate for this CA's name and key. */
+  readonly renew: (validity?: Validity) => string;
+}
+
+/** Creates a CA, which is self-signed unless it has a parent. */
+export function aCertificateAuthority(name: string, validity: Validity = {}, parent?: Issuer): TestAuthority {
+  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const issuer = { name, key: privateKey };
+  const renew = (period: Validity = {}): string =>
+    certificate({ name, publicKey, ...period }, parent ?? issuer, [
+      extension(BASIC_CONSTRAINTS!, true, sequence(TRUE)),
+    ]);
+  const ca = renew(validity);
+  const issue = (host: string, { usages, ...period }: IssueOptions = {}) => {
     const keyPair = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     const address = host.split('.').map(Number);
     const isAddress = address.length === 4 && address.every(Number.isInteger);
     const tag = host.includes('@') ? 0x81 : 0x82;
     const alternative = isAddress ? der(0x87, Buffer.from(address)) : der(tag, Buffer.from(host));
     const extensions = [extension(SUBJECT_ALT_NAME!, false, sequence(alternative))];
-    const subject = { name: `${host} of ${name}`, publicKey: keyPair.publicKey, ...time };
+    if (usages !== undefined) {
+      const ids = usages.map((usage) => objectId(KEY_USAGES[usage]));
+      extensions.push(extension(EXTENDED_KEY_USAGE, false, sequence(...ids)));
+    }
+    const subject = { name: `${host} of ${name}`, publicKey: keyPair.publicKey, ...period };
     const cert = certificate(subject, issuer, extensions);
     return { cert, key: keyPair.privateKey.export({ type: 'pkcs8', format: 'pem' }) as string, ca };
   };
-  return { ca, issue };
+  return { ca, issue, renew, intermediate: (child, period) => aCertificateAuthority(child, period, issuer) };
 }

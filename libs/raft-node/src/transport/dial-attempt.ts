@@ -84,7 +84,8 @@ export class DialAttempt {
       },
       onFailure: (reason, rejection) => {
         if (rejection instanceof OwnClusterReplaced) context.onReplaced(rejection.notice);
-        this.fail('refused', rejection?.message ?? describeHandshakeFailure(reason, context.tls()));
+        const cause = suggestCause(handshake, context.tls());
+        this.fail('refused', rejection?.message ?? `${reason}, during the handshake: ${cause}`);
       },
     });
   }
@@ -118,10 +119,11 @@ function addressOf({ address }: DialTarget): Address {
   }
 }
 
-function describeHandshakeFailure(reason: string, tls: TransportTls | undefined): string {
-  const dateProblem = tls && checkCertificateDates(tls.cert);
-  const cause = dateProblem
-    ? `this node's certificate ${dateProblem}`
-    : 'the peer may have a different cluster secret, or require a certificate';
-  return `${reason}, during the handshake: ${cause}`;
+/** A peer checks the certificate before it sends its hello, and the cluster secret after that. */
+function suggestCause({ hasReceivedHello }: DiallerHandshake, tls: TransportTls | undefined): string {
+  if (hasReceivedHello) return 'the peer may have a different cluster secret';
+  if (tls === undefined) return 'the peer may require mutual TLS';
+  const dateProblem = checkCertificateDates(tls.cert);
+  if (dateProblem !== undefined) return `this node's certificate ${dateProblem}`;
+  return "the peer may have rejected this node's certificate, and its log has the reason";
 }

@@ -77,6 +77,10 @@ export class DiallerHandshake implements Handshake {
     this.hello = newHello(party, lane);
   }
 
+  get hasReceivedHello(): boolean {
+    return this.received !== null;
+  }
+
   begin(): Buffer {
     return encodeFrame(FRAME.hello, this.hello);
   }

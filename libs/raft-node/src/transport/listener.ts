@@ -13,6 +13,7 @@ import type { OpenSockets } from './open-sockets';
 import { ConnectionRejection } from './connection-rejection';
 import { OwnClusterReplaced } from './replaced-cluster';
 import { runHandshake } from './run-handshake';
+import { describeAcceptFailure } from './tls-failure';
 import type { PeerIdentity, ReplacementNotice } from './transport';
 import type { TransportCounters } from './transport-counters';
 import type { TransportLimits } from './transport-limits';
@@ -47,8 +48,9 @@ export class Listener {
     this.server = createServer(SOCKET_OPTIONS, (socket) => this.accept(socket));
     this.tlsServer = tls === undefined ? null : createTlsServer(tlsServerOptions(tls, limits.handshakeMs));
     this.tlsServer?.on('secureConnection', (socket) => this.startHandshake(socket));
-    this.tlsServer?.on('tlsClientError', ({ message }, socket) => {
-      counters.recordRejection(new ConnectionRejection('tls', message), remoteNameOf(socket));
+    this.tlsServer?.on('tlsClientError', (error, socket) => {
+      const rejection = new ConnectionRejection('tls', describeAcceptFailure(error, socket));
+      counters.recordRejection(rejection, remoteNameOf(socket));
     });
   }
 

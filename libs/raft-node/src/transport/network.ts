@@ -1,7 +1,7 @@
 import { connect as connectPlain } from 'node:net';
 import type { LookupFunction, Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import type { TlsOptions } from 'node:tls';
+import type { ConnectionOptions, TlsOptions } from 'node:tls';
 import { isIP } from 'node:net';
 import type { Address } from './address';
 
@@ -25,6 +25,12 @@ export function tlsServerOptions(tls: TransportTls, handshakeMs: number): TlsOpt
   };
 }
 
+export function tlsClientOptions(tls: TransportTls, host: string): ConnectionOptions {
+  // The SNI server name must not be an IP address (RFC 6066). The certificate is verified against `host` either way.
+  const servername = isIP(host) === 0 ? { servername: host } : {};
+  return { ...tls, ...servername, host, minVersion: 'TLSv1.3', rejectUnauthorized: true };
+}
+
 /** Opens a connection, resolving the host name on every call. `onConnected` is called when data may be sent. */
 export function openSocket(
   { host, port }: Address,
@@ -33,17 +39,6 @@ export function openSocket(
   onConnected: () => void,
 ): Socket {
   if (tls === undefined) return connectPlain({ ...SOCKET_OPTIONS, host, port, lookup }, onConnected);
-  // The SNI server name must not be an IP address (RFC 6066). The certificate is verified against `host` either way.
-  const servername = isIP(host) === 0 ? { servername: host } : {};
-  const options = {
-    ...tls,
-    ...servername,
-    host,
-    port,
-    lookup,
-    minVersion: 'TLSv1.3',
-    rejectUnauthorized: true,
-  } as const;
-  const socket = connectTls(options, onConnected);
+  const socket = connectTls({ ...tlsClientOptions(tls, host), port, lookup }, onConnected);
   return socket.setNoDelay(true).setKeepAlive(true, KEEP_ALIVE_MS);
 }

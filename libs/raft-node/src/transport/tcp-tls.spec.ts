@@ -25,16 +25,29 @@ describe('TcpTransport with TLS', () => {
   });
 
   it.each([
-    ['from another CA', aCertificateAuthority('another CA').issue('127.0.0.1')],
-    ['missing', undefined],
-  ])('rejects a client whose certificate is %s', async (_, tls) => {
+    [
+      'from another CA',
+      aCertificateAuthority('another CA').issue('127.0.0.1'),
+      /rejected this node's certificate/,
+      /client certificate was rejected \(UNABLE_TO_/,
+    ],
+    [
+      'only for servers',
+      clusterCa.issue('127.0.0.1', { usages: ['serverAuth'] }),
+      /rejected this node's certificate/,
+      /does not allow clientAuth/,
+    ],
+    ['missing', undefined, /may require mutual TLS/, /\(tls, 1 so far\)/],
+  ])('rejects a client whose certificate is %s, and both sides name TLS as the cause', async (_, tls, hint, cause) => {
     const one = await aTransport('node-1', { tls: tls && { ...tls, ca: clusterCa.ca }, limits });
     const two = await aTransport('node-2', { tls: clusterCa.issue('127.0.0.1'), limits });
     one.connectTo(two);
     await eventually(() => (two.refused.tls ?? 0) > 0);
     const pending = one.transport.requestAt(two.address, 'join', Buffer.alloc(0), { timeoutMs: 10_000 });
-    await expect(pending).rejects.toMatchObject({ code: 'refused' });
+    await expect(pending).rejects.toMatchObject({ code: 'refused', message: expect.stringMatching(hint) });
     expect([one.peers, two.peers]).toEqual([[], []]);
+    expect(two.log.join()).toMatch(cause);
+    expect(one.log.join()).not.toContain('secret');
   });
 
   it('rejects a server whose certificate is for another host or from another CA', async () => {
@@ -84,6 +97,7 @@ describe('TcpTransport with TLS', () => {
     const two = await aTransport('node-2', { tls: clusterCa.issue('127.0.0.1'), limits });
     one.connectTo(two);
     await eventually(() => (two.refused.secret ?? 0) > 0);
+    await eventually(() => one.log.join().includes('the peer may have a different cluster secret'));
     expect(two.peers).toEqual([]);
   });
 

@@ -9,9 +9,13 @@ export interface KeyPair {
 }
 
 const certificatePattern = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+const serverAuth = '1.3.6.1.5.5.7.3.1';
+
+export const parseCertificates = (pem: string): readonly X509Certificate[] =>
+  (pem.match(certificatePattern) ?? []).map((text) => new X509Certificate(text));
 
 const datesOf = (chain: string, date: 'validFrom' | 'validTo'): readonly number[] =>
-  (chain.match(certificatePattern) ?? []).map((text) => Date.parse(new X509Certificate(text)[date]));
+  parseCertificates(chain).map((certificate) => Date.parse(certificate[date]));
 
 /** Returns the earliest expiry time in a chain, in milliseconds since the epoch. */
 export const expiryOf = (chain: string): number => Math.min(...datesOf(chain, 'validTo'));
@@ -39,17 +43,11 @@ export function findKeyPairProblem({ cert, key, ca }: KeyPair): string | undefin
   }
 }
 
-/** Whether a certificate in the chain is one of these CAs, or was signed by one. */
-export function isSignedBy(chain: string, cas: string): boolean {
-  const [certificates, caCertificates] = [chain, cas].map((text) =>
-    (text.match(certificatePattern) ?? []).map((item) => new X509Certificate(item)),
-  );
-  return certificates!.some((item) =>
-    caCertificates!.some(
-      (signer) =>
-        item.fingerprint256 === signer.fingerprint256 || (item.checkIssued(signer) && item.verify(signer.publicKey)),
-    ),
-  );
+/** Returns why clients would not accept the certificate from a server, or undefined if its key usage allows that. */
+export function findServerUsageProblem(chain: string): string | undefined {
+  // Node's `keyUsage` is the extended key usage. Without that extension, every purpose is allowed.
+  const usages = new X509Certificate(chain).keyUsage as readonly string[] | undefined;
+  return usages === undefined || usages.includes(serverAuth) ? undefined : 'its key usage does not allow serverAuth';
 }
 
 /** Whether every certificate in the chain can be parsed. OpenSSL silently stops at the first one that cannot. */

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { aCertificateAuthority } from '../../../../../libs/raft-node/test/test-certificates';
 import { eventually } from '../../../../../test/support/common/eventually';
 import type { KeyPair } from './key-pair';
+import { apiUse, peerUse } from './key-pair-uses';
 import { ReloadingKeyPair } from './reloading-key-pair';
 
 const authority = aCertificateAuthority('the cluster');
@@ -25,16 +26,11 @@ describe('ReloadingKeyPair', () => {
   const replaceFiles = (pair: Partial<KeyPair>): void =>
     Object.entries(pair).forEach(([part, text]) => replaceFile(part, text));
 
-  function createKeyPair(missingGraceMs?: number): ReloadingKeyPair {
+  function createKeyPair(missingGraceMs?: number, use = peerUse(`${host}:7400`)): ReloadingKeyPair {
     const part = (name: keyof KeyPair) => ({ text: first[name], file: join(directory, name) });
     const parts = { cert: part('cert'), key: part('key'), ca: part('ca') };
     const logAt = (level: string) => (text: string) => void logged.push(`${level} ${text}`);
-    const pair = new ReloadingKeyPair(
-      'RAFT_TLS_CERT',
-      parts,
-      { info: logAt('info'), error: logAt('error') },
-      missingGraceMs,
-    );
+    const pair = new ReloadingKeyPair(use, parts, { info: logAt('info'), error: logAt('error') }, missingGraceMs);
     pair.onChange((loaded) => loadedPairs.push(loaded));
     return pair;
   }
@@ -74,6 +70,9 @@ describe('ReloadingKeyPair', () => {
   it.each<[string, Partial<KeyPair>]>([
     ['an expired certificate', authority.issue(host, { until: '20210101000000Z' })],
     ['a certificate that is not yet valid', authority.issue(host, { from: '20980101000000Z' })],
+    ['a certificate without clientAuth', authority.issue(host, { usages: ['serverAuth'] })],
+    ['a certificate from another CA', { ...aCertificateAuthority('x').issue(host), ca: first.ca }],
+    ['a CA bundle without its CA', { ca: aCertificateAuthority('x').ca }],
     ['a certificate without its key', { cert: next.cert }],
     ['a key without its certificate', { key: next.key }],
     ['an empty certificate', { cert: '' }],
@@ -104,7 +103,31 @@ describe('ReloadingKeyPair', () => {
     expect(logged[1]).toMatch(/^info /);
   });
 
+  it('loads a certificate from a new CA once the bundle has that CA', async () => {
+    const other = aCertificateAuthority('the next one');
+    const { cert, key } = other.issue(host);
+    replaceFiles({ cert, key });
+    await keyPair.reload();
+    expect(keyPair.isRejected).toBe(true);
+    replaceFile('ca', first.ca + other.ca);
+    await keyPair.reload();
+    expect([keyPair.current.cert, keyPair.isRejected]).toEqual([cert, false]);
+  });
+
+  it('keeps the API certificate if the new one is not for servers', async () => {
+    keyPair = createKeyPair(undefined, apiUse);
+    replaceFiles(authority.issue(host, { usages: ['clientAuth'] }));
+    await keyPair.reload();
+    expect([loadedPairs, keyPair.isRejected]).toEqual([[], true]);
+    expect(logged).toEqual([expect.stringMatching(/^error TLS_CERT: .*does not allow serverAuth/)]);
+    replaceFiles(authority.issue(host, { usages: ['serverAuth'] }));
+    await keyPair.reload();
+    expect([loadedPairs.length, keyPair.isRejected]).toEqual([1, false]);
+  });
+
   it('loads a certificate once it becomes valid', async () => {
+    // The test connection of a peer certificate uses OpenSSL's clock, which a test cannot set.
+    keyPair = createKeyPair(undefined, apiUse);
     const notYetValid = authority.issue(host, { from: '20980101000000Z' });
     replaceFiles(notYetValid);
     await keyPair.reload();

@@ -4,10 +4,20 @@ import { readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { KeyPair } from './key-pair';
-import { expiryOf, findKeyPairProblem, findValidityProblem } from './key-pair';
+import { findKeyPairProblem, findValidityProblem } from './key-pair';
 import type { Pem } from '../settings/pem';
 
 export type PemSources = { readonly [Part in keyof KeyPair]: Pem };
+
+/** The rules that depend on what a key pair is used for. */
+export interface KeyPairUse {
+  /** The setting that log messages name. */
+  readonly name: string;
+  /** Resolves with the reason why the other side would reject the pair, or with undefined. */
+  findProblem(pair: KeyPair): Promise<string | undefined>;
+  /** Returns when the other side stops accepting the pair, in milliseconds since the epoch. */
+  expiryOf(pair: KeyPair): number;
+}
 
 export interface ReloadLog {
   info(text: string): void;
@@ -33,11 +43,12 @@ export class ReloadingKeyPair {
   /** The most recently rejected file contents, or the error if the files could not be read. */
   #rejected: KeyPair | string | undefined;
   #unreadableSince: number | undefined;
+  #lastReload: Promise<void> = Promise.resolve();
   #pollTimer: NodeJS.Timeout | undefined;
   #debounceTimer: NodeJS.Timeout | undefined;
 
   constructor(
-    private readonly name: string,
+    private readonly use: KeyPairUse,
     private readonly sources: PemSources,
     private readonly logger: ReloadLog,
     private readonly missingGraceMs = 5_000,
@@ -56,7 +67,7 @@ export class ReloadingKeyPair {
 
   /** The expiry time of the current certificate, in milliseconds since the epoch. */
   get expiresAt(): number {
-    return expiryOf(this.#current.cert);
+    return this.use.expiryOf(this.#current);
   }
 
   /** Whether the files on disk are currently unusable. */
@@ -81,25 +92,35 @@ export class ReloadingKeyPair {
     for (const watcher of this.#watchers.splice(0)) watcher.close();
   }
 
-  /** Checks the files now. */
-  async reload(): Promise<void> {
+  /** Checks the files now. Checks run in order, so that a slow one cannot install outdated files. */
+  reload(): Promise<void> {
+    this.#lastReload = this.#lastReload.then(() => this.#reloadOnce());
+    return this.#lastReload;
+  }
+
+  async #reloadOnce(): Promise<void> {
     const loaded = await this.#read();
     if (typeof loaded === 'string') return this.#handleUnreadable(loaded);
     this.#unreadableSince = undefined;
     if (isDeepStrictEqual(loaded, this.#current)) return void (this.#rejected = undefined);
     // A certificate that is not yet valid is loaded by the first check after it becomes valid.
-    const problem = findKeyPairProblem(loaded) ?? findValidityProblem(loaded.cert);
+    const problem =
+      findKeyPairProblem(loaded) ?? findValidityProblem(loaded.cert) ?? (await this.use.findProblem(loaded));
     if (problem !== undefined) return this.#reject(loaded, problem);
     [this.#current, this.#rejected] = [loaded, undefined];
     for (const listener of this.#listeners) listener(loaded);
-    this.logger.info(`${this.name}: loaded a new certificate, valid until ${new Date(this.expiresAt).toISOString()}`);
+    this.logger.info(
+      `${this.use.name}: loaded a new certificate, valid until ${new Date(this.expiresAt).toISOString()}`,
+    );
   }
 
   /** Records that the files are unusable. Logs the error only once for the same file contents. */
   #reject(loaded: KeyPair | string, problem: string): void {
     if (isDeepStrictEqual(loaded, this.#rejected)) return;
     this.#rejected = loaded;
-    this.logger.error(`${this.name}: the new certificate or key cannot be used (${problem}); keeping the current ones`);
+    this.logger.error(
+      `${this.use.name}: the new certificate or key cannot be used (${problem}); keeping the current ones`,
+    );
   }
 
   /** A missing file may be about to be replaced, so it is an error only after a grace period. */

@@ -39,7 +39,7 @@ const loopbackByWildcard: ReadonlyMap<string, string> = new Map([
 
 /** Starts the node and its HTTP server, and arranges a graceful shutdown on a stop signal. */
 export async function startNode(settings: Settings, signals: StopSignals): Promise<void> {
-  requireValidPeerCertificate(settings);
+  await requireValidPeerCertificate(settings);
   await requireFreeAddress(settings);
   const isNew = !containsNode(settings.dataDir);
   const newKeyPath = generateMissingKey(settings);

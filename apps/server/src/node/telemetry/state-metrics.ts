@@ -125,13 +125,16 @@ export class StateMetrics {
     const uses = ['api', 'peers'] as const;
     this.metrics.gaugeBy(
       'certificate_expiry_seconds',
-      'Earliest expiry time in the certificate chain, as a Unix timestamp. Absent without TLS.',
+      'Earliest expiry time in the certificate chain, as a Unix timestamp. For peers, the chain includes its CA. ' +
+        'For admin-ca, the latest expiry time in ADMIN_TLS_CA. Absent without TLS.',
       ['use'],
-      () =>
-        uses.flatMap((use) => {
-          const expiresAt = certificates[use]?.expiresAt;
-          return expiresAt === undefined ? [] : [[{ use }, expiresAt / 1000]];
-        }),
+      () => {
+        const { api, peers, adminCaExpiresAt } = certificates;
+        const expiryByUse = { api: api?.expiresAt, peers: peers?.expiresAt, 'admin-ca': adminCaExpiresAt };
+        return Object.entries(expiryByUse).flatMap(([use, expiresAt]) =>
+          expiresAt === undefined ? [] : [[{ use }, expiresAt / 1000]],
+        );
+      },
     );
     this.metrics.gaugeBy(
       'certificate_refused',
