@@ -1938,7 +1938,7 @@ paths:
         - Cluster
   /v1/cluster/members:
     post:
-      description: The node must be running with CLUSTER_JOIN and an empty data directory. It joins as a learner and becomes a voter once it has caught up, unless it was started with CLUSTER_ROLE=learner. Requires a system administrator. Returns the cluster once the change has taken effect.
+      description: The node must be running with CLUSTER_JOIN and an empty data directory. It joins as a learner and becomes a voter once it has caught up, unless it was started with CLUSTER_ROLE=learner. No voter is added while another is unreachable. Requires a system administrator. Returns the cluster once the change has taken effect.
       operationId: addMember
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -1976,7 +1976,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`node-not-joinable`: Node cannot join. `node-id-used`: Node ID already used. `membership-change-pending`: Membership change in progress. `replicas-come-and-go`: Membership is automatic with a shared database."
+          description: "`node-not-joinable`: Node cannot join. `node-id-used`: Node ID already used. `quorum-at-risk`: Quorum at risk. `membership-change-pending`: Membership change in progress. `replicas-come-and-go`: Membership is automatic with a shared database."
           content:
             application/problem+json:
               schema:
@@ -2052,7 +2052,7 @@ paths:
         - Cluster
   /v1/cluster/members/{nodeId}/promote:
     post:
-      description: The learner becomes a voter as soon as it has caught up. Requires a system administrator. Returns the cluster once the change has taken effect.
+      description: The learner becomes a voter as soon as it has caught up. No voter is added while another is unreachable. Requires a system administrator. Returns the cluster once the change has taken effect.
       operationId: promoteMember
       parameters:
         - $ref: "#/components/parameters/nodeId"
@@ -2080,7 +2080,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`membership-change-pending`: Membership change in progress. `replicas-come-and-go`: Membership is automatic with a shared database."
+          description: "`quorum-at-risk`: Quorum at risk. `membership-change-pending`: Membership change in progress. `replicas-come-and-go`: Membership is automatic with a shared database."
           content:
             application/problem+json:
               schema:
@@ -13457,6 +13457,9 @@ components:
         clockWarning:
           type: string
           description: Present if log time is more than a minute ahead of this node's clock.
+        promotionWarning:
+          type: string
+          description: Present if an unreachable voter keeps a learner from becoming a voter.
         members:
           description: The members of the current Raft configuration.
           type: array

@@ -44,8 +44,8 @@ describeUnless(skipReason && `${skipReason} (apt-get install prometheus)`, 'an h
 
     cluster.lose('c');
     cluster.runFor(2);
-    cluster.join('d');
     cluster.remove('c');
+    cluster.join('d');
     cluster.runFor(10);
 
     // docs/security/rotation.md: three rolling restarts.

@@ -127,14 +127,15 @@ class RecoveryBenchmark {
     report('  process killed, disk intact: until ready', await leader.secondsToStart());
     await leader.process.kill();
     leader.deleteData('.');
+    await this.#secondsUntilWritten();
+    const startedAt = performance.now();
+    await this.#cluster.request('DELETE', `/v1/cluster/members/${leader.id}`);
+    report('  machine lost: remove the node', (performance.now() - startedAt) / 1000);
     await this.#measureJoin(
-      '  machine lost: a new node joins, until it is a voter and has flushed everything',
+      '  a new node joins, until it is a voter and has flushed everything',
       this.#cluster,
       'node-4',
     );
-    const startedAt = performance.now();
-    await this.#cluster.request('DELETE', `/v1/cluster/members/${leader.id}`);
-    report('  remove the lost node', (performance.now() - startedAt) / 1000);
   }
 
   async #measureJoin(label: string, cluster: RecoveryCluster, id: string): Promise<RecoveryNode> {
@@ -158,7 +159,7 @@ class RecoveryBenchmark {
     node.deleteData('postgres');
     const seconds = await node.secondsToStart();
     report(
-      'node database lost: rebuilt from the log, until ready and fully flushed',
+      'node database lost: rebuilt, until ready and fully flushed',
       seconds + (await this.#cluster.secondsUntilCaughtUp(node)),
     );
   }
@@ -174,8 +175,8 @@ class RecoveryBenchmark {
     const line = node.process.errors.trim().split('\n').at(-1) ?? '';
     print(`  log of ${node.id} lost: exited with code ${code}: ${line}`);
     this.#cluster.exclude(node);
-    await this.#measureJoin('node log lost: a replacement joins, until it is a voter', this.#cluster, 'node-5');
     await this.#cluster.request('DELETE', `/v1/cluster/members/${node.id}`);
+    await this.#measureJoin('node log lost: a replacement joins, until it is a voter', this.#cluster, 'node-5');
   }
 
   /** Adds a fourth node on a separate disk, then fills that disk. */

@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import type { ClusterDto } from '../../apps/server/src/node/cluster/cluster.dto';
 import { eventually } from '../support/common/eventually';
 import type { RetryingWriter } from './clients/retrying-writer';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
@@ -157,15 +158,28 @@ describe('membership', () => {
       await cluster.waitForConvergence();
     }));
 
-  it('a dead node is replaced by a new one under load', () =>
+  it('a dead node is replaced under load by a new one, which votes only after the removal', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const dead = await lastFollower(cluster);
       const writers = await writersOn(cluster, nodesExcept(cluster, dead));
       await dead.kill();
+      const reason = `node-4 cannot become a voter while another voter is unreachable. Restart or remove ${dead.id} first.`;
+      await eventually('the leader misses the dead node', async () => {
+        const { members } = (await cluster.admin.do('GET', '/v1/cluster')) as unknown as ClusterDto;
+        return members.some(({ id, lastContactMs }) => id === dead.id && (lastContactMs ?? Infinity) > settleMs);
+      });
       const fresh = await cluster.join('node-4');
       await fresh.start();
-      await eventually('the new node is a voter', async () => (await membersOf(cluster))['node-4'] === 'voter');
+      await cluster.waitForLog(fresh, reason);
+      await eventually('the status and a promotion report the reason', async (seen) => {
+        const { promotionWarning } = await cluster.admin.do('GET', '/v1/cluster');
+        const reply = await cluster.admin.send(fresh.url, 'POST', '/v1/cluster/members/node-4/promote');
+        return promotionWarning === reason && reply.type === 'response' && seen(reply.body['detail']) === reason;
+      });
+      await wait(settleMs);
+      expect((await membersOf(cluster))['node-4']).toBe('learner');
       await cluster.admin.do('DELETE', `/v1/cluster/members/${dead.id}`);
+      await eventually('the new node is a voter', async () => (await membersOf(cluster))['node-4'] === 'voter');
       const alive = nodesExcept(cluster, dead);
       expect(await membersOf(cluster)).toEqual(Object.fromEntries(alive.map(({ id }) => [id, 'voter'])));
       await cluster.admin.do('POST', '/v1/cluster/members/node-4/demote');
@@ -194,9 +208,9 @@ describe('membership', () => {
       const allAddresses = cluster.nodes.map(({ raftAddress }) => raftAddress).join();
       await wiped.kill();
       await wiped.wipe();
+      await cluster.admin.do('DELETE', `/v1/cluster/members/${wiped.id}`);
       await wiped.start({ NODE_ID: 'node-2b', CLUSTER_PEERS: undefined, CLUSTER_JOIN: allAddresses });
       await eventually('it is a voter', async () => (await membersOf(cluster))['node-2b'] === 'voter');
-      await cluster.admin.do('DELETE', `/v1/cluster/members/${wiped.id}`);
       const names = [...nodesExcept(cluster, wiped).map(({ id }) => id), 'node-2b'].sort();
       expect(await membersOf(cluster)).toEqual(Object.fromEntries(names.map((id) => [id, 'voter'])));
       expect(await stopAndVerify(writers)).toEqual([]);

@@ -24,6 +24,7 @@ export function describeCluster(cluster: Cluster): readonly string[] {
     describeIdentity(cluster),
     `Cluster version ${cluster.clusterVersion}. ${describeAvailability(cluster)}`,
     ...(cluster.clockWarning ? [cluster.clockWarning] : []),
+    ...(cluster.promotionWarning ? [cluster.promotionWarning] : []),
     ...cluster.members.flatMap(({ id, encryption }) =>
       encryption.status === 'mismatch' || encryption.status === 'cannot-decrypt' ? `${id}: ${encryption.detail}` : [],
     ),

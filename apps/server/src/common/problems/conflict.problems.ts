@@ -139,8 +139,8 @@ export const conflictProblems = {
     status: 409,
     title: 'Quorum at risk',
     explanation:
-      'Without this voter, the reachable voters would not form a quorum and the cluster could not commit ' +
-      'changes. Restart or remove the unreachable nodes first.',
+      'Unreachable voters count towards the quorum size. Removing a reachable voter could therefore lose the ' +
+      'quorum, and adding one would raise its size. Restart or remove the unreachable nodes first.',
   },
   'node-not-joinable': {
     status: 409,

@@ -116,6 +116,22 @@ describe('a member that crashed before announcing itself', () => {
     expect(machine.state.of(clusterMembers).get('node-3')).toMatchObject({ incarnation: 'first', standing: 'voter' });
   });
 
+  it('must be removed before another voter is added', async () => {
+    const waitingNode = {
+      nodeId: 'node-4',
+      incarnation: 'first',
+      ...addresses('node-4'),
+      version: '1',
+      clusterVersion: 1,
+    };
+    const { machine, changes } = aClusterWithASilentMember({ find: () => Promise.resolve(waitingNode) });
+    await expect(changes.add({ id: 'node-4', ...addresses('node-4') }, context())).rejects.toMatchObject({
+      code: 'quorum-at-risk',
+      detail: { detail: expect.stringContaining('Restart or remove node-3 first.') },
+    });
+    expect(machine.state.of(clusterMembers).get('node-4')).toBeUndefined();
+  });
+
   it('is distinguished from a node that was never a member', async () => {
     const { changes } = aClusterWithASilentMember();
     await expect(changes.remove('node-4', context())).rejects.toMatchObject({ code: 'member-not-found' });

@@ -18,7 +18,8 @@ import { transferLeadership } from './commands/transfer-leadership.command';
 import { ReplicationProgress } from './replication-progress';
 import { requireMember } from './member.rules';
 import type { MemberView } from './member.rules';
-import { isSafeChange, pendingChanges, endangersQuorum } from './membership.rules';
+import { isSafeChange, pendingChanges, endangersQuorum, explainBlockedPromotion } from './membership.rules';
+import type { MemberProgress } from './membership.rules';
 import { PeerDirectory } from './peer-directory';
 import { RemovalDrain } from './removal-drain';
 import { SharedReplicas } from './shared-replicas';
@@ -52,6 +53,8 @@ export class ClusterChanges {
       await this.directory.ensureRecorded(dto.id);
       const memberRow = this.consensus.state.of(clusterMembers).get(dto.id);
       const isMember = memberRow?.incarnation === member.incarnation && memberRow.standing !== 'removed';
+      const desiredRole = memberRow?.standing ?? member.role ?? 'voter';
+      if (desiredRole === 'voter') await this.#requirePromotable(dto.id);
       if (!isMember) {
         await this.#requireNoPendingChange();
         await this.consensus.execute(addMember, member, context);
@@ -73,6 +76,8 @@ export class ClusterChanges {
 
   async promote(nodeId: string, context: RequestContext): Promise<ClusterDto> {
     this.#requireRaftCluster();
+    const isLearner = this.consensus.status().learners.includes(nodeId);
+    if (isLearner && !this.consensus.findRepeated(context)) await this.#requirePromotable(nodeId);
     await this.#executeMemberCommand(promoteMember, nodeId, context);
     return this.#waitUntilEffective(
       context,
@@ -175,6 +180,14 @@ export class ClusterChanges {
     );
   }
 
+  /** The leader applies the same rule before each promotion. Checking it here gives the caller the reason. */
+  async #requirePromotable(nodeId: string): Promise<void> {
+    const { voters, configuration } = this.consensus.status();
+    if (voters.includes(nodeId)) return;
+    const reason = explainBlockedPromotion(nodeId, configuration, await this.#fetchProgress());
+    if (reason !== undefined) reject('quorum-at-risk', reason);
+  }
+
   /** An unreachable voter cannot take over, and the leader would reject writes until the transfer timed out. */
   async #requireAlive(nodeId: string): Promise<void> {
     if ((await this.#findLiveNodes()).includes(nodeId)) return;
@@ -184,11 +197,15 @@ export class ClusterChanges {
     });
   }
 
-  async #findLiveNodes(): Promise<readonly string[]> {
+  async #fetchProgress(): Promise<readonly MemberProgress[]> {
     const progress = await this.replicationProgress.fetch(leaderTimeoutMs);
     if (!progress)
       return reject('no-leader', 'Cannot determine which members are alive: the leader is not responding.');
-    const activePeers = this.replicationProgress.toMemberProgress(progress).filter(({ isActive }) => isActive);
+    return this.replicationProgress.toMemberProgress(progress);
+  }
+
+  async #findLiveNodes(): Promise<readonly string[]> {
+    const activePeers = (await this.#fetchProgress()).filter(({ isActive }) => isActive);
     const { members } = this.consensus.status();
     const liveNodeIds = members.filter(({ member }) => activePeers.some((peer) => peer.member === member));
     return liveNodeIds.map(({ nodeId }) => nodeId);

@@ -10,6 +10,7 @@ import type { ClusterDto, MemberDto } from './cluster.dto';
 import { clusterMembers } from './cluster-members.table';
 import { ReplicationProgress } from './replication-progress';
 import type { Progress } from './replication-progress';
+import { explainBlockedPromotion } from './membership.rules';
 import { PeerDirectory } from './peer-directory';
 
 /** How long to wait for the leader, which may be down. */
@@ -44,8 +45,17 @@ export class ClusterView {
       stateHash: this.consensus.stateHash,
       clusterVersion: this.consensus.state.clusterVersion,
       clockWarning: describeLogTimeLead(this.node.clock.aheadMs),
+      promotionWarning: progress ? this.#findBlockedPromotion(progress) : undefined,
       members: members.map((member) => this.#toMemberDto(member, leaderId, progress)),
     };
+  }
+
+  #findBlockedPromotion(progress: readonly Progress[]): string | undefined {
+    const { learners, configuration } = this.consensus.status();
+    const waiting = learners.filter((id) => this.consensus.state.of(clusterMembers).get(id)?.standing === 'voter');
+    if (waiting.length === 0) return undefined;
+    const memberProgress = this.replicationProgress.toMemberProgress(progress);
+    return explainBlockedPromotion(waiting.join(', '), configuration, memberProgress);
   }
 
   #toMemberDto(logMember: LogMember, leaderId: string | null, progress: readonly Progress[] | null): MemberDto {

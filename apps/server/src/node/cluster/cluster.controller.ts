@@ -50,11 +50,17 @@ export class ClusterController {
     summary: 'Add a node',
     description:
       'The node must be running with CLUSTER_JOIN and an empty data directory. It joins as a learner and becomes a ' +
-      'voter once it has caught up, unless it was started with CLUSTER_ROLE=learner. Requires a system ' +
-      `administrator. ${returnsCluster}`,
+      'voter once it has caught up, unless it was started with CLUSTER_ROLE=learner. No voter is added while ' +
+      `another is unreachable. Requires a system administrator. ${returnsCluster}`,
   })
   @Writes(ClusterDto, {
-    problems: ['node-not-joinable', 'node-id-used', 'membership-change-pending', 'replicas-come-and-go'],
+    problems: [
+      'node-not-joinable',
+      'node-id-used',
+      'quorum-at-risk',
+      'membership-change-pending',
+      'replicas-come-and-go',
+    ],
   })
   add(@Body() dto: AddMemberDto, @Ctx() context: RequestContext) {
     return this.changes.add(dto, context);
@@ -80,9 +86,11 @@ export class ClusterController {
   @ApiOperation({
     operationId: 'promoteMember',
     summary: 'Promote a learner to voter',
-    description: `The learner becomes a voter as soon as it has caught up. Requires a system administrator. ${returnsCluster}`,
+    description: `The learner becomes a voter as soon as it has caught up. No voter is added while another is unreachable. Requires a system administrator. ${returnsCluster}`,
   })
-  @Writes(ClusterDto, { problems: ['member-not-found', 'membership-change-pending', 'replicas-come-and-go'] })
+  @Writes(ClusterDto, {
+    problems: ['member-not-found', 'quorum-at-risk', 'membership-change-pending', 'replicas-come-and-go'],
+  })
   promote(@Param('nodeId') nodeId: string, @Ctx() context: RequestContext) {
     return this.changes.promote(nodeId, context);
   }

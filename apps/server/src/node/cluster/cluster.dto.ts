@@ -166,6 +166,9 @@ export class ClusterDto {
   @ApiPropertyOptional({ description: "Present if log time is more than a minute ahead of this node's clock." })
   readonly clockWarning?: string;
 
+  @ApiPropertyOptional({ description: 'Present if an unreachable voter keeps a learner from becoming a voter.' })
+  readonly promotionWarning?: string;
+
   @ApiProperty({ type: [MemberDto], description: 'The members of the current Raft configuration.' })
   readonly members: MemberDto[];
 }

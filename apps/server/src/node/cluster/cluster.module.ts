@@ -9,6 +9,7 @@ import { JoinHandler } from './join-handler';
 import { ReplicationProgress } from './replication-progress';
 import { OwnMembership } from './own-membership';
 import { PeerDirectory } from './peer-directory';
+import { PromotionMonitor } from './promotion-monitor';
 import { Reconciler } from './reconciler';
 import { RemovalDrain } from './removal-drain';
 import { SharedReplicas } from './shared-replicas';
@@ -28,6 +29,7 @@ import { WaitingNodes } from './waiting-nodes';
     ReplicationProgress,
     OwnMembership,
     PeerDirectory,
+    PromotionMonitor,
     Reconciler,
     RemovalDrain,
     SharedReplicas,

@@ -89,11 +89,27 @@ describe('isSafeChange', () => {
     );
   };
 
-  it('delays a removal that would break quorum, without blocking a joining node', () => {
-    const members = [member('1', 'removed'), member('2', 'voter'), member('3', 'voter'), member('4', 'voter')];
+  it('keeps a joining node a learner until the dead voter is back or removed', () => {
+    const members = [...twoVoters, member('3', 'voter'), member('4', 'voter')];
     expect(safeChanges(members, ['1', '2', '3'], [], ['1', '2'])).toEqual([aChange('add-learner', '4')]);
-    expect(safeChanges(members, ['1', '2', '3'], ['4'], ['1', '2', '4'])).toEqual([aChange('add-voter', '4')]);
-    expect(safeChanges(members, ['1', '2', '3', '4'], [], ['1', '2', '4'])).toEqual([aChange('remove', '1')]);
+    expect(safeChanges(members, ['1', '2', '3'], ['4'], ['1', '2', '4'])).toEqual([]);
+    expect(safeChanges(members, ['1', '2', '3'], ['4'], ['1', '2', '3', '4'])).toEqual([aChange('add-voter', '4')]);
+    const afterRemoval = members.with(2, member('3', 'removed'));
+    expect(safeChanges(afterRemoval, ['1', '2', '3'], ['4'], ['1', '2', '4'])).toEqual([aChange('remove', '3')]);
+    expect(safeChanges(afterRemoval, ['1', '2'], ['4'], ['1', '2', '4'])).toEqual([aChange('add-voter', '4')]);
+  });
+
+  it('promotes a learner while another learner is dead', () => {
+    const members = [...twoVoters, member('3', 'learner'), member('4', 'voter')];
+    expect(safeChanges(members, ['1', '2'], ['3', '4'], ['1', '2', '4'])).toEqual([aChange('add-voter', '4')]);
+  });
+
+  it('delays a removal that would break quorum, until the dead voter is removed', () => {
+    const members = [member('1', 'removed'), member('2', 'voter'), member('3', 'voter')];
+    expect(safeChanges(members, ['1', '2', '3'], [], ['1', '2'])).toEqual([]);
+    const afterRemoval = members.with(2, member('3', 'removed'));
+    expect(safeChanges(afterRemoval, ['1', '2', '3'], [], ['1', '2'])).toEqual([aChange('remove', '3')]);
+    expect(safeChanges(afterRemoval, ['1', '2'], [], ['1', '2'])).toEqual([aChange('remove', '1')]);
   });
 
   it('promotes another node before removing the only voter', () => {

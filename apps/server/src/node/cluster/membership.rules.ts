@@ -1,5 +1,5 @@
 import type { Configuration, MemberChange } from '@config-guardian/raft-node';
-import { memberId } from '@config-guardian/raft-node';
+import { memberId, nodeOf } from '@config-guardian/raft-node';
 import type { ClusterMemberEntity } from './cluster-member.entity';
 
 /** A member's replication progress, as tracked by the leader. */
@@ -50,16 +50,39 @@ export function pendingChanges(
 }
 
 /**
- * Returns false if the change removes or demotes a voter that the live voters need for a quorum. Other pending changes
- * can still proceed, and one of them may add the missing voters.
+ * Returns false if the change adds a voter while one is dead, or removes or demotes a voter that the live voters need
+ * for a quorum. Other pending changes can still proceed, and removing the dead voter unblocks both.
  */
 export function isSafeChange(
   { type, member }: MemberChange,
   { voters }: Pick<Configuration, 'voters'>,
   progress: readonly MemberProgress[],
 ): boolean {
-  const liveMembers = progress.filter(({ isActive }) => isActive).map((peer) => peer.member);
-  return type === 'add-voter' || !endangersQuorum(voters, member, liveMembers);
+  if (type === 'add-voter') return findDeadVoters(voters, progress).length === 0;
+  return !endangersQuorum(voters, member, liveMembersOf(progress));
+}
+
+/**
+ * Returns why this node may not become a voter now, or undefined if it may. A dead voter counts towards the quorum
+ * size: with one dead voter of three, a fourth would raise the quorum to three, and one crash would lose it.
+ */
+export function explainBlockedPromotion(
+  nodeId: string,
+  { voters }: Pick<Configuration, 'voters'>,
+  progress: readonly MemberProgress[],
+): string | undefined {
+  const deadNodeIds = findDeadVoters(voters, progress).map(nodeOf).join(', ');
+  if (deadNodeIds === '') return undefined;
+  return `${nodeId} cannot become a voter while another voter is unreachable. Restart or remove ${deadNodeIds} first.`;
+}
+
+function findDeadVoters(voters: readonly string[], progress: readonly MemberProgress[]): readonly string[] {
+  const liveMembers = liveMembersOf(progress);
+  return voters.filter((voter) => !liveMembers.includes(voter));
+}
+
+function liveMembersOf(progress: readonly MemberProgress[]): readonly string[] {
+  return progress.filter(({ isActive }) => isActive).map(({ member }) => member);
 }
 
 /**

@@ -60,13 +60,13 @@ export class Reconciler implements LeaderTask, OnModuleInit {
   }
 
   /**
-   * Logs the changes that would endanger the quorum. They were safe when they were committed, but a voter may have
-   * been removed or may have failed since.
+   * Logs the changes that would endanger the quorum. A node may join by itself while a voter is dead, and a voter may
+   * have failed since an administrator's change was committed.
    */
   #logBlocked(changes: readonly MemberChange[]): void {
     const blocked = changes.map(({ type, member }) => `${type} ${member}`).join(', ');
     if (blocked !== '' && blocked !== this.#lastLoggedBlockedChanges)
-      this.logger.warn(`membership: ${blocked} is blocked until enough other voters are alive`);
+      this.logger.warn(`membership: ${blocked} is blocked until the unreachable voters are restarted or removed`);
     this.#lastLoggedBlockedChanges = blocked;
   }
 
