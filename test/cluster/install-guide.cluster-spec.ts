@@ -79,6 +79,7 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
   }
 
   async function replaceSecondNode(): Promise<void> {
+    expect(await session.changeCluster('remove', '--yes')).not.toMatch(/^node-2/m);
     await session.run('issue 4');
     // This node knows only the lost one and asks for no vote, so the operator must add and promote it.
     const fourth = await cluster.server(4, "MEMBERS='CLUSTER_JOIN=10.0.0.2:7400\nCLUSTER_ROLE=learner'\n");
@@ -88,14 +89,14 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
     expect(await session.changeCluster('add')).toMatch(/^node-4 +learner/m);
     await fourth.untilReady();
     expect(await session.changeCluster('promote')).toMatch(/^node-4 +voter/m);
-    expect(await session.changeCluster('remove', '--yes')).not.toMatch(/^node-2/m);
     await untilStatus(1, /2 of 3 voters; reachable: 3\.\n.* is ready\.\n$/);
     await session.logIn(4);
     expect(await session.port(4)).toBe(9002);
     await cluster.caughtUp(cluster.nodes);
   }
 
-  async function rotateCertificates(rotation: Rotation<Server>): Promise<void> {
+  async function rotateCertificates(): Promise<void> {
+    const rotation = new Rotation(cluster, cluster, []);
     const [api, peer] = [cluster.authority('api'), cluster.authority('peer')];
     await rotation.renewApiCertificates(api);
     await rotation.renewPeerCertificates(peer);
@@ -106,59 +107,110 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
     expect(issuer.fingerprint256).not.toBe(new X509Certificate(api.ca).fingerprint256);
   }
 
-  async function rotateShared(rotation: Rotation<Server>): Promise<void> {
-    const next = {
-      'cluster-secret': aSecret(),
-      'jwt-secrets': `next:${aSecret()}`,
-      'password-peppers': `next:${aSecret()}`,
-    };
-    cluster.leakScanner.register(...Object.values(next));
-    const pair = (name: keyof typeof next): readonly [string, string] => [cluster.secret(name), next[name]];
-    await rotation.rotateSharedSecrets({
-      tokens: pair('jwt-secrets'),
-      cluster: pair('cluster-secret'),
-      peppers: pair('password-peppers'),
-    });
-    for (const [name, secret] of Object.entries(next)) await session.saveSecret(name, secret);
-    await session.logIn();
-    await session.changePassword();
+  /** Rotates the shared secrets and the admin password, with the operator logged in to server n. */
+  async function rotateShared(n: number): Promise<void> {
+    const names = ['cluster-secret', 'jwt-secrets', 'password-peppers', 'secrets-keys'];
+    const oldSecrets = names.map((name) => cluster.secret(name));
+    await session.rotateSharedSecrets('add_new cluster-secret');
+    await session.rotateSharedSecrets('do use_new');
+    const [newKeyName] = cluster.secret('secrets-keys').split(':');
+    await eventually(
+      'only the new key is in use',
+      async (seen) => seen(await session.keysInUse(n)).join() === newKeyName,
+    );
+    await session.rotateSharedSecrets('do drop_old');
+    await session.changePassword(n);
+    await session.rotateSharedSecrets('drop_old password-peppers');
     // The new password has ended all sessions of the administrator.
+    await session.logIn(n);
     await cluster.admin.logIn();
-    // No password hash uses the old pepper any more.
-    await rotation.put('password-peppers', next['password-peppers']);
-    await rotation.rollingRestart();
-    await session.logIn();
-    cluster.registerSecrets();
+    for (const [position, name] of names.entries()) {
+      expect(cluster.secret(name)).not.toContain(oldSecrets[position]);
+      expect(await session.run(`cat before/${name}.*`)).toContain(oldSecrets[position]);
+    }
   }
 
-  /** Restores the backup to two new servers while the old cluster keeps running. */
-  async function restoreToNewCluster(hash: string): Promise<readonly [Server, Server]> {
+  async function rotateEverything(n: number): Promise<void> {
+    await timed('certificates renewed, both CAs changed', rotateCertificates);
+    await timed('shared secrets and admin password rotated', () => rotateShared(n));
+    const oldKey = cluster.secret('api-key');
+    await session.changeApiKey(n);
+    expect(cluster.secret('api-key')).not.toBe(oldKey);
+    for (const server of cluster.nodes) await expectSecretServed(server);
+  }
+
+  async function expectSecretServed({ number }: Server): Promise<void> {
+    expect(await session.read(number, 'database')).toBe('{"password":"red-and-dry"}');
+  }
+
+  /** Replaces the database of a node whose log does not start at the beginning. */
+  async function rebuildDatabase(server: Server, port: number): Promise<void> {
+    await session.logIn(server.number);
+    const history = await session.history(server.number);
+    const logLength = server.log.length;
+    await session.replaceDatabase(server);
+    await server.untilReady();
+    expect(server.log.slice(logLength)).toContain('waiting for a snapshot from another node');
+    expect(await session.history(server.number)).toEqual(history);
+    expect(await session.verifyAuditLog(server.number)).toContain('is intact');
+    await expectSecretServed(server);
+    expect(await session.port(server.number, port)).toBe(port);
+    await cluster.caughtUp(cluster.nodes);
+    await server.run('rm -r /var/lib/config-guardian/postgres.damaged');
+  }
+
+  /** Restores the backup to a new server while the old cluster keeps running, and then stops the old cluster. */
+  async function restoreToNewCluster(hash: string): Promise<Server> {
     const history = await session.history(1);
-    expect(await session.port(1, 9003)).toBe(9003);
-    await session.run('issue 5; issue 6');
+    expect(await session.port(1, 9004)).toBe(9004);
+    await session.run('issue 5');
     const fifth = await cluster.server(5, 'MEMBERS=\n');
+    await fifth.start();
     expect(await session.restore(fifth)).toBe(hash);
     await session.logIn(5);
     expect(await session.history(5)).toEqual(history);
     expect(await session.verifyAuditLog(5)).toContain('is intact');
-    expect(await session.port(5)).toBe(9002);
-    expect(await session.port(1)).toBe(9003);
-    const sixth = await cluster.joiningServer(6, 5);
-    await sixth.start();
-    await session.logIn(6);
-    expect(await session.port(6)).toBe(9002);
-    return [fifth, sixth];
+    await expectSecretServed(fifth);
+    expect(await session.port(5)).toBe(9003);
+    expect(await session.port(1)).toBe(9004);
+    await Promise.all(cluster.nodes.map((server) => server.stop()));
+    cluster.nodes = [fifth];
+    await cluster.admin.logIn();
+    return fifth;
   }
 
-  async function recoverWithout(lost: Server, survivor: Server): Promise<void> {
-    await untilStatus(survivor.number, /2 of 2 voters/);
-    await lost.lose();
+  async function addServer(n: number, member: Server): Promise<Server> {
+    await session.run(`issue ${n}`);
+    const server = await cluster.joiningServer(n, member.number);
+    await server.start();
+    cluster.nodes = [...cluster.nodes, server];
+    await session.logIn(n);
+    await expectSecretServed(server);
+    await untilStatus(n, new RegExp(`^${server.id} +voter +healthy`, 'm'));
+    return server;
+  }
+
+  /** A recovered node's log starts at the recovery, and no other node can send it a snapshot. */
+  async function restoreAfterLostDatabase(server: Server): Promise<void> {
+    const hash = await session.backUp(server.number);
+    await session.replaceDatabase(server);
+    await eventually(`${server.id} exits and says what to do`, (seen) =>
+      /restore a backup into an empty DATA_DIR[^]*--- ended: 1\n$/.test(seen(server.log.slice(-2_000))),
+    );
+    await session.moveDataAway(server);
+    expect(await session.restore(server)).toBe(hash);
+    await expectSecretServed(server);
+  }
+
+  async function recoverWithout(lost: readonly Server[], survivor: Server): Promise<void> {
+    for (const server of lost) await server.lose();
+    cluster.nodes = [survivor];
     await untilStatus(survivor.number, /cannot reach a leader[^]*No leader is known[^]*exit code 1/);
     const [dryRunOutput, done] = await session.recover(survivor);
     expect(dryRunOutput).toContain('Nothing was changed. To proceed, run:');
     expect(done).toContain(`Done. ${survivor.id} is the only voter of the new cluster`);
     await survivor.start();
-    expect(await session.port(survivor.number, 9004)).toBe(9004);
+    expect(await session.port(survivor.number, 9006)).toBe(9006);
   }
 
   it('detects a secret in a command line, an environment and a world-readable file', async () => {
@@ -181,7 +233,7 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
     ]);
   });
 
-  it('installs three nodes, replaces one, rotates every secret, restores a backup and recovers a lost quorum', async () => {
+  it('installs three nodes, replaces one, rebuilds databases, rotates every secret, restores and recovers', async () => {
     const start = performance.now();
     await timed('secrets and certificates', async () => {
       await session.makeSecrets();
@@ -197,29 +249,26 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
     });
     await timed('project, schema, config, read', async () => {
       await session.createConfig();
-      expect(await session.read()).toBe('{"port":8080}');
+      expect(await session.read(1, 'checkout')).toBe('{"port":8080}');
       expect(await session.status(3)).toMatch(/leader +healthy/);
     });
     await expectNoLeaks();
     await timed('node-2 lost with its disk', loseSecondNode);
     await timed('node-2 replaced by node-4', replaceSecondNode);
-    const rotation = new Rotation(cluster, cluster, []);
-    await timed('certificates renewed, both CAs changed', () => rotateCertificates(rotation));
-    await timed('shared secrets and admin password rotated', () => rotateShared(rotation));
-    await timed('API key', async () => {
-      const old = await session.run('cat api-key');
-      await session.changeApiKey();
-      expect(await session.run('cat api-key')).not.toBe(old);
-      expect(await session.read()).toBe('{"port":9002}');
-    });
+    await timed('database of the joined node rebuilt', () => rebuildDatabase(cluster.nodes.at(-1)!, 9003));
+    const hash = await timed('backup', () => session.backUp(1));
+    const fifth = await timed('backup restored into a new cluster', () => restoreToNewCluster(hash));
+    const sixth = await timed('server added', () => addServer(6, fifth));
+    await rotateEverything(5);
+    const seventh = await timed('server added after the rotation', () => addServer(7, fifth));
     await expectNoLeaks();
-    const hash = await timed('backup', () => session.backUp());
-    const [fifth, sixth] = await timed('backup restored into a new two-node cluster', () => restoreToNewCluster(hash));
-    await timed('lost quorum recovered', () => recoverWithout(sixth, fifth));
+    await timed('database of the restored node rebuilt', () => rebuildDatabase(fifth, 9005));
+    await timed('lost quorum recovered', () => recoverWithout([sixth, seventh], fifth));
+    await timed('database of a single node lost, backup restored', () => restoreAfterLostDatabase(fifth));
     await expectNoLeaks();
     expect(cluster.leakScanner.scanCount).toBeGreaterThan(50);
     const totalSeconds = ((performance.now() - start) / 1000).toFixed(1);
-    console.log(`Timings on six servers:\n${timings.join('\n')}\n${totalSeconds.padStart(6)} s  total`);
+    console.log(`Timings on seven servers:\n${timings.join('\n')}\n${totalSeconds.padStart(6)} s  total`);
   });
 });
 

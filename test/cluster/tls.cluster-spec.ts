@@ -7,6 +7,7 @@ import { withCluster } from './processes/cluster-of-processes';
 import { refusedConnections } from './processes/refused-connections';
 
 const clusterCa = aCertificateAuthority('the cluster');
+const otherCa = aCertificateAuthority('somebody else');
 const host = '127.0.0.1';
 
 /** Returns the settings for a certificate and its key. `RAFT_TLS_CA` is the CA that the node trusts. */
@@ -33,7 +34,8 @@ describe('nodes with mutual TLS', () => {
       };
       const untrustedNodes: readonly (readonly [string, Readonly<Record<string, string | undefined>>])[] = [
         ['node-5', { RAFT_TLS_CERT: undefined, RAFT_TLS_KEY: undefined, RAFT_TLS_CA: undefined }],
-        ['node-6', tlsVariables(aCertificateAuthority('somebody else'))],
+        // A node starts only if it trusts its own certificate.
+        ['node-6', { ...tlsVariables(otherCa), RAFT_TLS_CA: clusterCa.ca + otherCa.ca }],
       ];
       for (const [id, variables] of untrustedNodes) {
         const before = await countTlsRejections();
@@ -43,6 +45,7 @@ describe('nodes with mutual TLS', () => {
         await eventually(`${id} fails to join`, () => untrusted.log.includes('not added to the cluster yet'));
         await eventually(`${id} is counted`, async () => (await countTlsRejections()) > before);
         expect(await untrusted.isReady()).toBe(false);
+        expect(untrusted.log).not.toContain('cluster secret');
         await untrusted.kill();
       }
       const status = await cluster.admin.do('GET', '/v1/cluster');

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { takeBackup } from '../cluster/clients/backups';
 import type { ClusterNode } from '../cluster/processes/cluster-node';
@@ -58,6 +58,11 @@ describe('a single node without SECRETS_KEYS', () => {
     await node.stop();
     await node.start({ ...peppers, CLUSTER_SECRET: clusterSecret, SECRETS_KEYS: secretsKeys });
     await untilKeyCheck(node, 'Keys in use: "a".');
+    // The rotation guide now archives the generated key.
+    await node.stop();
+    rmSync(join(node.dataDir, 'secrets-keys'));
+    await node.start({ ...peppers, CLUSTER_SECRET: clusterSecret, SECRETS_KEYS: secretsKeys });
+    expect(await project.read(node)).toBe('first');
     const second = await cluster.join('node-2');
     await second.spawn();
     await eventually(

@@ -68,8 +68,16 @@ describe('a node with a peer certificate', () => {
     await eventually('the reload is logged', () => lines('RAFT_TLS_CERT: loaded a new certificate').length === 1);
   });
 
+  it('reports the expiry of its CA, if that comes first', async () => {
+    put({ ca: authority.renew({ until: '20971231235959Z' }) });
+    const expiry = Date.parse('2097-12-31T23:59:59Z') / 1000;
+    await eventually('the metric has changed', async () => (await metric('certificate_expiry_seconds')) === expiry);
+  });
+
   it.each([
     ['has expired', authority.issue(host, { until: '20210101000000Z' })],
+    ['lacks clientAuth', authority.issue(host, { usages: ['serverAuth'] })],
+    ['is from another CA', { ...aCertificateAuthority('another').issue(host), ca: authority.ca }],
     ['does not match its key', { cert: authority.issue(host).cert }],
     ['has an empty key', { key: '' }],
     ['is half written', { cert: authority.issue(host).cert.slice(0, 300) }],
@@ -88,4 +96,14 @@ describe('a node with a peer certificate', () => {
       expect([(await servedFingerprint()).startsWith('none'), await metric('certificate_refused')]).toEqual([false, 0]);
     },
   );
+
+  it('does not start with a certificate that peers would reject, and names the cause', async () => {
+    await node.stop();
+    put(authority.issue(host, { usages: ['serverAuth'] }));
+    node.launch();
+    expect((await node.ended()).code).toBe(2);
+    expect(node.errors).toMatch(
+      /RAFT_TLS_CERT: got a certificate that peers would reject: .*does not allow clientAuth/,
+    );
+  });
 });

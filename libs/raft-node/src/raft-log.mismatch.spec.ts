@@ -19,7 +19,7 @@ describe('RaftLog startup on a single node', () => {
     const { firstIndex } = node.log.status();
     expect(firstIndex).toBeGreaterThan(50);
     await expect(node.log.start(new RecordingConsumer(firstIndex - 2))).rejects.toThrow(
-      /behind the log's first entry.*Restore DATA_DIR/,
+      /behind the log's first entry.*restore a backup into an empty DATA_DIR/,
     );
     await node.log.start(new RecordingConsumer(firstIndex - 1));
     expect(node.log.status().appliedIndex).toBe(102);

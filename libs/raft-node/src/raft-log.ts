@@ -11,9 +11,10 @@ import { DEFAULT_TIMEOUT_MS } from './driver/limits';
 import { PeerHandlers } from './driver/peer-handlers';
 import { RunningMember } from './driver/running-member';
 import type { Timing } from './driver/running-member';
+import { DatabaseRebuild } from './driver/snapshots/database-rebuild';
 import { openedStatus, runningStatus } from './driver/status';
 import type { Unlock } from './disk/file-system';
-import type { DurableLog } from './durable-log';
+import type { DurableLog, OpenedLog } from './durable-log';
 import { LogMismatch } from './log-mismatch';
 import type { Leadership, LogConsumer, LogStatus, ProposalResult, ReplicatedLog, WaitOptions } from './replicated-log';
 import { LogError } from './replicated-log';
@@ -43,6 +44,7 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   private readonly view = new LeaderView();
   private phase: 'opened' | 'serving' | 'stopping' | 'ended' = 'opened';
   private running: RunningMember<Result> | undefined;
+  private rebuild: DatabaseRebuild | undefined;
   /** The consumer can call `release` and `purge` before the log has started, and may never call them again. */
   private readonly beforeStart = { releasedIndex: 0, purgedIndex: 0 };
   private stopPromise: Promise<void> | undefined;
@@ -52,7 +54,11 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   constructor(private readonly dependencies: RaftLogDependencies) {
     this.identity = dependencies.log.opened.identity;
     this.member = memberId(this.identity.nodeId, this.identity.incarnation);
-    this.handlers = new PeerHandlers(this.identity.clusterId, () => this.running);
+    this.handlers = new PeerHandlers(
+      this.identity.clusterId,
+      () => this.running,
+      (nodeId) => this.rebuild?.onContact(nodeId),
+    );
   }
 
   async start(consumer: LogConsumer<Result>): Promise<void> {
@@ -70,7 +76,7 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
       onWarning: warn,
     } = dependencies;
     const fail = (error: unknown): void => this.fail(error);
-    const cache = await readLog(log, consumer);
+    const cache = await readLog(log, await this.rebuildIfBehind(consumer), consumer);
     const running = new RunningMember<Result>({
       log,
       cache,
@@ -134,6 +140,17 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
 
   stop(): Promise<void> {
     return (this.stopPromise ??= this.stopGracefully());
+  }
+
+  /** Fetches a snapshot if the log cannot bring the database up to date. Resolves with the log's state after that. */
+  private async rebuildIfBehind({ appliedIndex, snapshots }: LogConsumer<Result>): Promise<OpenedLog> {
+    const { log, transport, snapshotsDirectory: directory, clock, onWarning: warn } = this.dependencies;
+    const isBehind = appliedIndex < log.opened.firstIndex - 1;
+    if (!isBehind || snapshots === undefined || transport === undefined || directory === undefined) return log.opened;
+    this.rebuild = new DatabaseRebuild({ log, appliedIndex, snapshots, directory, transport, clock, warn });
+    const opened = await this.rebuild.run();
+    if (this.phase !== 'opened') throw stoppedError('The log was stopped while the database was being rebuilt.');
+    return opened;
   }
 
   /**
@@ -200,6 +217,7 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
 
   private end(error: LogError): void {
     this.phase = 'ended';
+    this.rebuild?.cancel();
     this.running?.end(error);
   }
 

@@ -33,7 +33,7 @@ export class InstalledCluster implements RotatedCluster<Server> {
   /** Registers the current secrets with the leak scanner, and trusts the API's CA. */
   registerSecrets(): void {
     const shared = ['cluster-secret', 'admin-password', 'jwt-secrets', 'password-peppers', 'secrets-keys'];
-    this.leakScanner.register(...shared.map((name) => this.secret(name)));
+    this.leakScanner.register(...shared.flatMap((name) => this.secret(name).split(',')));
     for (const { number } of this.nodes) this.#registerKeys(number);
     trust(this.secret('api-ca.crt'));
   }

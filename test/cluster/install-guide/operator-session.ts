@@ -1,10 +1,10 @@
 import { findShellBlock, substitute } from './shell-blocks';
 import type { InstalledCluster } from './installed-cluster';
-import { runAsRoot } from './machine';
 import type { Server } from './server';
 
 const backupGuide = 'docs/operate/backup.md';
 const clusterGuide = 'docs/operate/cluster.md';
+const rotationGuide = 'docs/security/rotation.md';
 
 /** Runs `cg` with the session on server n. The manual's commands use the default profile, on server 1. */
 const cgOn = (n: number): string => (n === 1 ? 'cg' : `cg --profile server-${n}`);
@@ -31,13 +31,16 @@ export class OperatorSession {
 
   async createConfig(): Promise<void> {
     await this.run(`cg project create shop > api-key; cg set checkout '{"port": 8080}' --infer-schema`);
+    await this.run(`printf red-and-dry | cg secret set db-password`);
+    await this.run(`cg schema create database '{"properties": {"password": {"type": "string"}}}'`);
+    await this.run(`cg set database '{"password": {"$secret": "db-password"}}' --schema database`);
     this.servers.leakScanner.register(this.servers.secret('api-key'));
   }
 
-  /** Reads the config as a service does. */
-  read(): Promise<string> {
+  /** Reads a config from server n, as a service does. */
+  read(n: number, key: 'checkout' | 'database'): Promise<string> {
     return this.run(
-      `sed 's/^/X-API-Key: /' api-key | curl -s --cacert api-ca.crt -H @- 'https://10.0.0.1:8443/v1/read/checkout?raw=true'`,
+      `sed 's/^/X-API-Key: /' api-key | curl -s --cacert api-ca.crt -H @- 'https://10.0.0.${n}:8443/v1/read/${key}?raw=true'`,
     );
   }
 
@@ -72,36 +75,62 @@ export class OperatorSession {
     return metrics.split('\n').filter((line) => line.startsWith(name));
   }
 
-  /** Saves a secret in the secrets directory, for servers that are added later. */
-  async saveSecret(name: string, secret: string): Promise<void> {
-    await this.run(`cat > ${name} <<'END'\n${secret}\nEND`);
+  /** Runs the rotation guide's block that contains this text, and then its rolling restart. */
+  async rotateSharedSecrets(step: string): Promise<void> {
+    await this.run(findShellBlock(rotationGuide, 'add_new() {'));
+    await this.run(findShellBlock(rotationGuide, step));
+    this.servers.registerSecrets();
+    const commands = findShellBlock(rotationGuide, 'systemctl restart');
+    const [, files = ''] = /^FILES='(.*)'$/m.exec(commands) ?? [];
+    for (const server of this.servers.nodes) {
+      await server.receive(...files.split(' '));
+      await server.runWithService(commands);
+      await server.untilReady();
+    }
   }
 
-  changePassword(): Promise<string> {
-    return this.run(findShellBlock('docs/security/rotation.md', 'admin-password.new'));
+  /** The distinct lists of encryption keys that the status on server n reports as in use. */
+  async keysInUse(n: number): Promise<readonly string[]> {
+    const status = await this.run(`${cgOn(n)} cluster status -o json || true`);
+    const lists = [...status.matchAll(/Keys in use: ([^.]*)\./g)].map(([, list = '']) => list.replaceAll('\\"', ''));
+    return [...new Set(lists)];
   }
 
-  async changeApiKey(): Promise<void> {
-    await this.run(findShellBlock('docs/security/rotation.md', 'cg project new-key'));
+  changePassword(n: number): Promise<string> {
+    return this.run(substitute(findShellBlock(rotationGuide, 'admin-password.new'), { 'cg ': `${cgOn(n)} ` }));
+  }
+
+  async changeApiKey(n: number): Promise<void> {
+    await this.run(substitute(findShellBlock(rotationGuide, 'cg project new-key'), { 'cg ': `${cgOn(n)} ` }));
     this.servers.leakScanner.register(this.servers.secret('api-key'));
   }
 
   newAuthorities(): Promise<string> {
-    return this.run(findShellBlock('docs/security/rotation.md', 'create_ca api && create_ca peer'));
+    return this.run(findShellBlock(rotationGuide, 'create_ca api && create_ca peer'));
   }
 
-  /** Takes a backup, and returns the state hash that the command prints. */
-  async backUp(): Promise<string> {
-    return parseStateHash(await this.run(findShellBlock(backupGuide, 'NODE_EXTRA_CA_CERTS=')));
+  /** Takes a backup from server n, and returns the state hash that the command prints. */
+  async backUp(n: number): Promise<string> {
+    const commands = substitute(findShellBlock(backupGuide, 'NODE_EXTRA_CA_CERTS='), { '10.0.0.1': `10.0.0.${n}` });
+    await this.run('rm -f backup.gz');
+    return parseStateHash(await this.run(commands));
   }
 
-  /** Restores the backup to an installed server that has never run. Returns the state hash that the command prints. */
+  /** Restores the backup to a server without data. Returns the state hash that the command prints. */
   async restore(server: Server): Promise<string> {
-    const folder = `${server.files}/root`;
-    await runAsRoot(`umask 077; cp ${this.servers.machine.home}/config-guardian-secrets/backup.gz ${folder}`);
-    const output = await server.run(findShellBlock(backupGuide, 'config-guardian restore $DATA_DIR'));
-    await server.start();
+    await server.receive('backup.gz');
+    const output = await server.runWithService(findShellBlock(backupGuide, 'config-guardian restore $DATA_DIR'));
+    await server.untilReady();
     return parseStateHash(output);
+  }
+
+  /** Gives the server an empty database, and launches it. */
+  async replaceDatabase(server: Server): Promise<void> {
+    await server.runWithService(findShellBlock(backupGuide, 'mv /var/lib/config-guardian/postgres'));
+  }
+
+  async moveDataAway(server: Server): Promise<void> {
+    await server.runWithService(findShellBlock(backupGuide, 'config-guardian.lost'));
   }
 
   /** Recovers a lost quorum on this server. Returns the output of the dry run and of the real run. */

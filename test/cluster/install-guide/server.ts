@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { createWriteStream, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { createWriteStream, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { eventually } from '../../support/common/eventually';
 import { send } from '../clients/request';
@@ -69,17 +69,27 @@ export class Server {
     return runAsRoot([`export PATH=${this.#path}`, ...lines].join('\n'), { cwd: join(this.files, 'root') });
   }
 
+  /** Like `run`, but stops the service before the commands and launches it after them, if they say so. */
+  async runWithService(commands: string): Promise<string> {
+    if (/^systemctl (?:stop|restart) /m.test(commands)) await this.stop();
+    const output = await this.run(commands);
+    if (/^systemctl (?:start|restart|enable --now) /m.test(commands)) await this.launch();
+    return output;
+  }
+
+  /** Copies files from the operator's secrets directory to root's home directory, as `scp` would. */
+  async receive(...names: readonly string[]): Promise<void> {
+    const cwd = join(this.machine.home, 'config-guardian-secrets');
+    await runAsRoot(`umask 077; cp -r --no-preserve=ownership ${names.join(' ')} ${this.files}/root`, { cwd });
+  }
+
   async install(): Promise<void> {
     await this.run(findShellBlock(installGuide, 'useradd --system'));
   }
 
   /** Configures the server from its `server-N` directory. `members` replaces the documented MEMBERS line. */
   async configure(members?: string): Promise<void> {
-    const folder = `server-${this.number}`;
-    const destination = join(this.files, 'root', folder);
-    await runAsRoot(
-      `umask 077; cp -r --no-preserve=ownership ${join(this.machine.home, 'config-guardian-secrets', folder)} ${destination}`,
-    );
+    await this.receive(`server-${this.number}`);
     const commands = findShellBlock(installGuide, 'cd server-$N').replace('N=1\n', `N=${this.number}\n`);
     await this.run(members === undefined ? commands : commands.replace(/^MEMBERS=.*\n/m, members));
   }
@@ -93,7 +103,8 @@ export class Server {
   async launch(): Promise<void> {
     const etc = join(this.files, 'etc');
     const unit = join(etc, 'systemd', 'system', 'config-guardian.service');
-    const texts = [unit, `${unit}.d/secrets.conf`].map((path) => readFileSync(path, 'utf8'));
+    const dropIns = existsSync(`${unit}.d`) ? readdirSync(`${unit}.d`).map((name) => join(`${unit}.d`, name)) : [];
+    const texts = [unit, ...dropIns].map((path) => readFileSync(path, 'utf8'));
     const service = parseService(texts, (text) => this.localize(text));
     const fileVariables = parseVariables((await runAsRoot(`cat ${service.environmentFile}`)).split('\n'));
     const script = startScript(service, { PATH: this.#path, ...fileVariables }, this.#pidFile);

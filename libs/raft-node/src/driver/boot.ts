@@ -18,11 +18,15 @@ interface LogRange {
  * Loads the log at startup. Completes an interrupted snapshot installation if the database already has the snapshot,
  * and otherwise keeps the old log. Rejects with LogMismatch if the log and the database do not match.
  */
-export async function readLog(log: DurableLog, consumer: Pick<LogConsumer<unknown>, 'appliedIndex' | 'membership'>) {
+export async function readLog(
+  log: DurableLog,
+  opened: OpenedLog,
+  consumer: Pick<LogConsumer<unknown>, 'appliedIndex' | 'membership'>,
+) {
   const { appliedIndex } = consumer;
-  const range = await finishInstall(log, appliedIndex);
-  assertLogMatchesDatabase(range, log.opened, appliedIndex);
-  const appliedConfiguration = lastAppliedConfiguration(log.opened, consumer);
+  const range = await finishInstall(log, opened, appliedIndex);
+  assertLogMatchesDatabase(range, opened, appliedIndex);
+  const appliedConfiguration = lastAppliedConfiguration(opened, consumer);
   const cache = new LogCache(appliedConfiguration.configuration);
   cache.beginAfter({ index: range.firstIndex - 1, term: range.previousTerm }, appliedConfiguration.configuration);
   while (cache.lastIndex() < range.lastIndex) {
@@ -30,12 +34,12 @@ export async function readLog(log: DurableLog, consumer: Pick<LogConsumer<unknow
     if (entries.length === 0) throw new Error(`The log ends before entry ${range.lastIndex}.`);
     cache.onWritten({ hardState: null, entries });
   }
-  cache.boot({ ...log.opened.hardState, commit: appliedIndex }, appliedConfiguration);
+  cache.boot({ ...opened.hardState, commit: appliedIndex }, appliedConfiguration);
   return cache;
 }
 
-async function finishInstall(log: DurableLog, appliedIndex: number): Promise<LogRange> {
-  const { installing, firstIndex, previousTerm, lastIndex } = log.opened;
+async function finishInstall(log: DurableLog, opened: OpenedLog, appliedIndex: number): Promise<LogRange> {
+  const { installing, firstIndex, previousTerm, lastIndex } = opened;
   if (installing === null || installing.index !== appliedIndex) return { firstIndex, previousTerm, lastIndex };
   const { index, term } = installing;
   const entry = index >= firstIndex && index <= lastIndex ? (await log.read(index, 0))[0] : undefined;
@@ -61,8 +65,9 @@ function assertLogMatchesDatabase(
   if (appliedIndex < firstIndex - 1) {
     throw new LogMismatch(
       `The database is behind the log's first entry. ${positions}, so the entries in between are missing. The ` +
-        'database was emptied or restored from an older backup. Restore DATA_DIR and the database from the same ' +
-        'point in time. Nothing was changed.',
+        'database is empty or an old copy, and no other node is running that could send a snapshot. In a cluster, ' +
+        'start the other nodes and restart this one. Otherwise put the latest database back, or restore a backup ' +
+        'into an empty DATA_DIR.',
     );
   }
 }

@@ -15,6 +15,7 @@ export class PeerHandlers<Result> implements TransportHandlers {
   constructor(
     private readonly clusterId: string,
     private readonly getRunningMember: () => RunningMember<Result> | undefined,
+    private readonly onMessageBeforeStart: (nodeId: string) => void,
   ) {}
 
   /**
@@ -23,7 +24,9 @@ export class PeerHandlers<Result> implements TransportHandlers {
    */
   readonly onMessage = (message: Message, from: PeerIdentity): void => {
     if (from.clusterId !== this.clusterId || message.from !== memberId(from.nodeId, from.incarnation)) return;
-    this.getRunningMember()?.receive(message);
+    const running = this.getRunningMember();
+    if (running === undefined) this.onMessageBeforeStart(from.nodeId);
+    else running.receive(message);
   };
 
   readonly onRequest = async (method: string, body: Uint8Array, from: PeerIdentity): Promise<Uint8Array> => {

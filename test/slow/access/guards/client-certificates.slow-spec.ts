@@ -171,10 +171,17 @@ it('keeps the certificate status of a resumed TLS session', async () => {
   expect(await connectAndRequest({ session: certifiedUser.session })).toMatchObject({ reused: true, status: 401 });
 });
 
-it('reloads the CA file when it is replaced', async () => {
+it('changes the CA through a file with both CAs, without a restart', async () => {
   const [old, current] = [issueCertificate(), issueCertificate(untrustedCa)];
-  writeFileSync(`${caFile}.new`, untrustedCa.ca);
-  renameSync(`${caFile}.new`, caFile);
+  const replaceCaFile = (text: string): void => {
+    writeFileSync(`${caFile}.new`, text);
+    renameSync(`${caFile}.new`, caFile);
+  };
+  replaceCaFile(userCa.ca + untrustedCa.ca);
   await eventually('the new CA is trusted', async () => (await login(current)).status === 200);
+  expect((await login(old)).status).toBe(200);
+  replaceCaFile(untrustedCa.ca);
+  await eventually('the old CA is no longer trusted', async () => (await login(old)).status !== 200);
   expect(await login(old)).toMatchObject(certificateRequired);
+  expect((await login(current)).status).toBe(200);
 });

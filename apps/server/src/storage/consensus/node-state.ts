@@ -6,11 +6,13 @@ import type { NodeObservation } from './observation/node-observation';
 import { Persister } from './persister/persister';
 import type { PersisterOptions } from './persister/options';
 import { restoreState } from './restore-state';
+import type { RestoreStateOptions } from './restore-state';
 import type { InstalledSnapshot } from './snapshots/install-snapshot';
 import { NodeSnapshots } from './snapshots/node-snapshots';
 import type { AppliedEntry, StateMachine } from './state-machine';
 
-export interface NodeStateOptions extends Pick<PersisterOptions, 'onFatal' | 'log'> {
+export interface NodeStateOptions
+  extends Pick<PersisterOptions, 'onFatal' | 'log'>, Pick<RestoreStateOptions, 'mayHavePeers'> {
   /** The simulation shortens the outcome window. Its length must be the same on every node. */
   readonly windowLength?: number;
   readonly hashCheckpoints: HashCheckpoints;

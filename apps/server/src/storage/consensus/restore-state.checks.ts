@@ -56,20 +56,23 @@ export function requireSameOwner(stored: NodeIdentity & RaftMetaEntity, identity
   );
 }
 
-export function requireIndexInLog(appliedIndex: number, { firstIndex, lastIndex, installingIndex }: LogRange): void {
+export function requireLogReaches(appliedIndex: number, { lastIndex, installingIndex }: LogRange): void {
   if (appliedIndex === installingIndex) return;
   if (appliedIndex > lastIndex) {
     throw new DatabaseError(
       `The database is at index ${appliedIndex}, ahead of the log, which ends at ${lastIndex}: the data ` +
-        'directory is older than the database. Put the latest data directory back. In a cluster, remove this node ' +
-        'and add it again with empty storage.',
+        'directory is older than the database. Put the latest data directory back. In a cluster, you can instead ' +
+        'remove this node, and add one with a new NODE_ID and empty storage.',
     );
   }
+}
+
+export function requireNoGapBeforeLog(appliedIndex: number, { firstIndex }: LogRange): void {
   if (appliedIndex + 1 < firstIndex) {
     throw new DatabaseError(
       `The database is at index ${appliedIndex}, but the log starts at ${firstIndex}: the database is empty or ` +
-        'an old copy. Put the latest database back or restore a later backup. In a cluster, remove this node and ' +
-        'add it again with empty storage.',
+        'an old copy. Put the latest database back, or restore a backup into an empty DATA_DIR. In a cluster, start ' +
+        'the node with CLUSTER_SECRET, and it fetches a snapshot from the other nodes.',
     );
   }
 }

@@ -8,12 +8,18 @@ import type { CommandOutcomeEntity } from './tables/command-outcome.entity';
 import type { NodeIdentity } from './persister/meta';
 import { readAppliedIndex } from './persister/meta';
 import type { RaftMetaEntity } from './tables/raft-meta.entity';
-import { claimEmptyDatabase, requireSameOwner, requireIndexInLog } from './restore-state.checks';
+import { claimEmptyDatabase, requireSameOwner, requireLogReaches, requireNoGapBeforeLog } from './restore-state.checks';
 import type { LogRange } from './restore-state.checks';
 import { StateMachine } from './state-machine';
 import { outcomesInWindow } from './outcome-window';
 import { forEachChunk, positionOf, readMeta } from './stored-rows';
 import type { TableDefinition, VersionedRow } from './state/table-definition';
+
+export interface RestoreStateOptions {
+  readonly windowLength?: number;
+  /** If true, a database that is behind the log's first entry is accepted, because the log will fetch a snapshot. */
+  readonly mayHavePeers?: boolean;
+}
 
 /**
  * Loads the state machine from the database. The log continues at the next index. Throws a DatabaseError that says what
@@ -24,7 +30,7 @@ export async function restoreState(
   registry: CommandRegistry,
   identity: NodeIdentity,
   log: LogRange,
-  options: { readonly windowLength?: number } = {},
+  options: RestoreStateOptions = {},
 ): Promise<StateMachine> {
   const machine = new StateMachine(registry, options);
   const session = await DatabaseSession.open(dataSource, 'config-guardian boot');
@@ -36,7 +42,9 @@ export async function restoreState(
     if (meta) requireSameOwner(meta, identity);
     const startIndex = startIndexOf(identity.clusterId);
     if (!meta && log.firstIndex === startIndex + 1) machine.restore({ ...machine.position, index: startIndex }, '');
-    requireIndexInLog(meta?.appliedIndex ?? machine.position.index, log);
+    const appliedIndex = meta?.appliedIndex ?? machine.position.index;
+    requireLogReaches(appliedIndex, log);
+    if (!options.mayHavePeers) requireNoGapBeforeLog(appliedIndex, log);
     // This connection may be seeing an asynchronous commit. The log relies on this position from now on, so it must
     // survive a PostgreSQL crash.
     if (meta) await forceDurable(session, meta.appliedIndex);

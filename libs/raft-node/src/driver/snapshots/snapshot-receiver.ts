@@ -179,7 +179,7 @@ export class SnapshotReceiver {
 /** Rereads the state without TypeScript's narrowing, because a call in between may have changed it. */
 const stateOf = ({ state }: IncomingSnapshot): IncomingSnapshot['state'] => state;
 
-async function removeDownloadsExcept(directory: string, id: string | undefined): Promise<void> {
+export async function removeDownloadsExcept(directory: string, id: string | undefined): Promise<void> {
   await mkdir(directory, { recursive: true });
   for (const name of await readdir(directory)) {
     if (!name.startsWith('in-') || (id !== undefined && name.startsWith(`in-${id}`))) continue;

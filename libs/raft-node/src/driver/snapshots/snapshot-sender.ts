@@ -8,6 +8,8 @@ import type { StateSnapshots } from '../../state-snapshots';
 import { PeerError } from '../../transport/transport';
 import { encodeManifest } from './manifest';
 import type { ManifestFile } from './manifest';
+import { encodeOffer } from './snapshot-offer';
+import type { OfferRequest } from './snapshot-offer';
 import type { ChunkRequest, HistoryRequest, SnapshotOutcome } from './snapshot-protocol';
 import { CHUNK_BYTES, encodePart, sha256Of } from './snapshot-protocol';
 
@@ -18,6 +20,7 @@ export interface SnapshotSenderOptions {
   readonly clock: Clock;
   /** Returns the log's first index. A snapshot must include everything before it. */
   readonly firstLogIndex: () => number;
+  readonly appliedIndex: () => number;
   readonly configurationAt: (index: number) => Configuration | undefined;
   /** Reports the outcome of a snapshot transfer. */
   readonly report: (member: MemberId, outcome: 'sent' | 'failed', index: number) => void;
@@ -64,10 +67,10 @@ export class SnapshotSender {
   }
 
   /** Returns a snapshot, or null if none is ready yet, in which case the core asks again. */
-  getOrPrepare(): Snapshot | null {
+  getOrPrepare(minIndex = 0): Snapshot | null {
     const { clock, firstLogIndex } = this.options;
     const { prepared } = this;
-    if (prepared !== undefined && prepared.snapshot.index >= firstLogIndex() - 1) {
+    if (prepared !== undefined && prepared.snapshot.index >= Math.max(minIndex, firstLogIndex() - 1)) {
       prepared.usedAt = clock.monotonic();
       return prepared.snapshot;
     }
@@ -90,6 +93,7 @@ export class SnapshotSender {
 
   async serve(method: string, body: Uint8Array, from: MemberId): Promise<Uint8Array> {
     const request = JSON.parse(Buffer.from(body).toString()) as { readonly id: string };
+    if (method === 'snapshot/offer') return this.handleOffer(request as Partial<OfferRequest>);
     if (method === 'snapshot/done') return this.handleDone(from, request as { id: string; outcome: SnapshotOutcome });
     const { prepared } = this;
     if (prepared === undefined || prepared.id !== request.id) {
@@ -157,6 +161,14 @@ export class SnapshotSender {
     } finally {
       this.snapshotInProgress = undefined;
     }
+  }
+
+  /** Answers a member that is rebuilding its database. */
+  private handleOffer({ minIndex }: Partial<OfferRequest>): Uint8Array {
+    if (typeof minIndex !== 'number') throw new PeerError('malformed', 'The request has no minIndex.');
+    if (this.options.appliedIndex() < minIndex)
+      throw new PeerError('snapshot-gone', `This node has not applied entry ${minIndex} yet.`);
+    return encodeOffer(this.getOrPrepare(minIndex));
   }
 
   private handleDone(

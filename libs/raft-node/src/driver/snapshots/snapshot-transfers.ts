@@ -38,6 +38,7 @@ export class SnapshotTransfers {
       clock,
       warn,
       firstLogIndex: () => cache.firstIndex(),
+      appliedIndex: () => consumer.appliedIndex,
       configurationAt: (index) => node.configurationAt(index),
       report: (member, outcome, index) => this.report(member, outcome, index),
     });

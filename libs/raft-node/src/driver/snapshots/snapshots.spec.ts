@@ -1,67 +1,19 @@
 import { configuration } from '@config-guardian/raft';
-import { existsSync, mkdtempSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterNode } from '../../../test/test-cluster';
-import { aCluster, Cluster } from '../../../test/test-cluster';
-import { FileSnapshots } from '../../../test/file-snapshots';
 import { bytes } from '../../../test/recording-consumer';
+import {
+  aClusterWithLaggard,
+  aClusterWithSnapshots,
+  closeClusters,
+  snapshotFiles,
+  snapshotsOf,
+  untilCaughtUp,
+  write,
+} from '../../../test/snapshot-cluster';
 import { encodeManifest } from './manifest';
 
-let root: string;
-
-beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'snapshots-'));
-});
-afterEach(() => rmSync(root, { recursive: true, force: true }));
-
-const snapshotsOf = new Map<ClusterNode, FileSnapshots>();
-
-function withSnapshots(node: ClusterNode): FileSnapshots {
-  const snapshots = new FileSnapshots(() => node.consumer);
-  node.consumer.snapshots = snapshots;
-  snapshotsOf.set(node, snapshots);
-  return snapshots;
-}
-
-/** Three nodes, one of which is down and needs entries that the log has already compacted. */
-async function aClusterWithLaggard(): Promise<{ cluster: Cluster; laggard: ClusterNode; snapshots: FileSnapshots }> {
-  const cluster = new Cluster({ snapshotsIn: root, limits: { keptEntries: 4, segmentBytes: 4096 } });
-  for (let n = 0; n < 3; n += 1) withSnapshots(cluster.addNode());
-  const initialConfiguration = configuration(cluster.nodes.map(({ member }) => member));
-  for (const node of cluster.nodes) await node.start(initialConfiguration);
-  await cluster.waitForLeader();
-  await cluster.clock.settled(cluster.leader!.log.propose(bytes('first')));
-  await cluster.waitUntilInSync();
-  const [laggard] = cluster.followers();
-  await laggard!.crash();
-  await write(cluster, 40);
-  return { cluster, laggard: laggard!, snapshots: snapshotsOf.get(laggard!)! };
-}
-
-async function write(cluster: Cluster, count: number): Promise<void> {
-  for (let i = 0; i < count; i += 1) {
-    const { leader } = cluster;
-    await cluster.clock.settled(leader!.log.propose(bytes(`entry ${i} ${'x'.repeat(200)}`)));
-  }
-  await cluster.clock.advance(200);
-  for (const { log, consumer } of cluster.nodes) log.release(consumer.appliedIndex);
-}
-
-async function untilCaughtUp(cluster: Cluster, laggard: ClusterNode): Promise<void> {
-  await cluster.clock.until(
-    'the laggard has caught up',
-    () => laggard.consumer.appliedIndex === cluster.leader?.consumer.appliedIndex,
-    180_000,
-  );
-  expect(laggard.consumer.entries.map(({ index }) => index)).toEqual(
-    cluster.leader!.consumer.entries.map(({ index }) => index),
-  );
-  expect(laggard.consumer.commands).toEqual(cluster.leader!.consumer.commands);
-}
-
-const snapshotFiles = (node: ClusterNode): string[] =>
-  existsSync(node.snapshotsDirectory) ? readdirSync(node.snapshotsDirectory) : [];
+afterEach(closeClusters);
 
 describe('a member that needs compacted entries', () => {
   it('downloads a snapshot, installs it, and continues from the log', async () => {
@@ -300,8 +252,7 @@ describe('a member that needs compacted entries', () => {
   });
 
   it('resolves its own proposals whose entries are covered by the snapshot', async () => {
-    const cluster = await aCluster(3, { snapshotsIn: root, limits: { keptEntries: 4, segmentBytes: 4096 } });
-    for (const node of cluster.nodes) withSnapshots(node);
+    const cluster = await aClusterWithSnapshots();
     for (const node of cluster.nodes) await node.stop();
     for (const node of cluster.nodes) await node.restart();
     await cluster.waitForLeader();

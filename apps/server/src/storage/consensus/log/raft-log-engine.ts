@@ -42,6 +42,7 @@ export class RaftLogEngine implements LogEngine {
     const state = await NodeState.restore(dataSource, this.registry, log, {
       onFatal,
       log: this.logger,
+      mayHavePeers: this.network.hasPeers,
       hashCheckpoints: dependencies.hashCheckpoints,
       observation: dependencies.observation,
       onReplaced: dependencies.onReplaced,
