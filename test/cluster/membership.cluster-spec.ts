@@ -191,10 +191,13 @@ describe('membership', () => {
         ['member.demote@1', 'applied', 'user'],
         ['member.announce@1', 'applied', 'node'],
       ]);
-      expect(await auditRecordsOf(cluster, alive, dead.id)).toEqual([
-        ['member.remove@1', 'applied', 'user'],
-        ['member.announce@1', 'applied', 'node'],
-      ]);
+      // The leader may announce a founding member while that member announces itself.
+      expect(await auditRecordsOf(cluster, alive, dead.id)).toEqual(
+        expect.arrayContaining([
+          ['member.remove@1', 'applied', 'user'],
+          ['member.announce@1', 'applied', 'node'],
+        ]),
+      );
       expect(await stopAndVerify(writers)).toEqual([]);
       await cluster.waitForConvergence(alive);
       const [first, ...others] = await Promise.all(alive.map((node) => storedRows(node)));

@@ -122,7 +122,7 @@ function addressOf({ address }: DialTarget): Address {
 /** A peer checks the certificate before it sends its hello, and the cluster secret after that. */
 function suggestCause({ hasReceivedHello }: DiallerHandshake, tls: TransportTls | undefined): string {
   if (hasReceivedHello) return 'the peer may have a different cluster secret';
-  if (tls === undefined) return 'the peer may require mutual TLS';
+  if (tls === undefined) return 'the peer may require mutual TLS, or be shutting down';
   const dateProblem = checkCertificateDates(tls.cert);
   if (dateProblem !== undefined) return `this node's certificate ${dateProblem}`;
   return "the peer may have rejected this node's certificate, and its log has the reason";
