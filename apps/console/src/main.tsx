@@ -9,11 +9,17 @@ import { createRoot } from 'react-dom/client';
 import { queryClient } from './api/queries';
 import { confirmLeaving, hasDrafts, reloadPage } from './editing/document/drafts';
 import { router } from './router';
+import { isAnyDialogLocked } from './ui/open-dialogs';
 import { cssVariables, theme } from './ui/theme';
 
 // An upgrade removes the previous build's files, so an open page has to reload. Drafts survive the reload.
 addEventListener('vite:preloadError', () => reloadPage());
 addEventListener('beforeunload', (event) => void (hasDrafts() && confirmLeaving(event)));
+router.history.block({
+  // A request that has succeeded may navigate by itself, so only the browser's buttons are blocked.
+  blockerFn: ({ action }) => action !== 'PUSH' && action !== 'REPLACE' && isAnyDialogLocked(),
+  enableBeforeUnload: isAnyDialogLocked,
+});
 
 createRoot(document.getElementById('root') as HTMLElement).render(
   <StrictMode>

@@ -1,9 +1,11 @@
-import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
+import { Button, Group, Stack, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { formatCount } from '@config-guardian/values';
 import type { DeletionPreview } from '../api/deletion';
+import { Dialog } from '../ui/dialog';
+import { useConfirmation } from '../ui/use-confirmation';
 import { deletionPreviewQuery } from '../api/deletion';
 import { currentUserQuery, instancesQuery } from '../api/queries';
 import { QueryView } from '../ui/query-view';
@@ -41,7 +43,7 @@ interface DeletionDialogProps {
 export function DeletionDialog({ path, name, children, onClose, ...props }: DeletionDialogProps) {
   const query = useQuery(deletionPreviewQuery(path));
   return (
-    <Modal opened onClose={onClose} title={`Delete ${name}?`}>
+    <Dialog onClose={onClose} title={`Delete ${name}?`}>
       <QueryView query={query} height={120}>
         {(preview) => (
           <Confirmation {...props} preview={props.kind === 'other' ? { ...preview, name } : preview} onClose={onClose}>
@@ -49,7 +51,7 @@ export function DeletionDialog({ path, name, children, onClose, ...props }: Dele
           </Confirmation>
         )}
       </QueryView>
-    </Modal>
+    </Dialog>
   );
 }
 
@@ -58,17 +60,12 @@ type ConfirmationProps = Omit<DeletionDialogProps, 'path' | 'name'> & { readonly
 function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: ConfirmationProps) {
   const { name, changeRequests } = preview;
   const [typedName, setTypedName] = useInputState('');
+  const { confirm, isRunning } = useConfirmation(onConfirm, onClose);
   const targets = targetsOf(kind, preview);
   const requiresName = targets.some(isProduction);
   const isConfirmed = !requiresName || typedName.trim() === name;
   return (
-    <Form
-      onSubmit={() => {
-        if (!onConfirm) return;
-        onClose();
-        onConfirm();
-      }}
-    >
+    <Form onSubmit={confirm}>
       <Stack>
         <div className="audience">
           {kind !== 'project' && (
@@ -102,7 +99,7 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: C
             <Button variant="default" onClick={onClose} data-autofocus={!requiresName || undefined}>
               Cancel
             </Button>
-            <ChangeButton type="submit" color="red" disabled={!isConfirmed}>
+            <ChangeButton type="submit" color="red" disabled={!isConfirmed} loading={isRunning}>
               Delete
             </ChangeButton>
           </Group>

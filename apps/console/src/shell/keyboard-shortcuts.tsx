@@ -1,5 +1,6 @@
-import { Anchor, Kbd, Modal, Text } from '@mantine/core';
+import { Anchor, Kbd, Text } from '@mantine/core';
 import { nodeUrl } from '../api/urls';
+import { Dialog } from '../ui/dialog';
 
 const shortcuts = [
   ['Ctrl+K', 'Search configs, projects, schemas and screens'],
@@ -14,7 +15,7 @@ const shortcuts = [
 
 export function KeyboardShortcuts({ onClose }: { onClose: () => void }) {
   return (
-    <Modal opened onClose={onClose} title="Keyboard shortcuts">
+    <Dialog onClose={onClose} title="Keyboard shortcuts">
       <table className="rows">
         <tbody>
           {shortcuts.map(([key, description]) => (
@@ -34,6 +35,6 @@ export function KeyboardShortcuts({ onClose }: { onClose: () => void }) {
         </Anchor>
         .
       </Text>
-    </Modal>
+    </Dialog>
   );
 }

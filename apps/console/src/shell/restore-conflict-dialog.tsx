@@ -1,6 +1,7 @@
-import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
+import { Button, Group, Stack, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useChange } from '../ui/use-change';
+import { Dialog } from '../ui/dialog';
 import { ErrorAlert } from '../ui/error-alert';
 import { UserText } from '../ui/user-text';
 import { Form } from '../ui/form';
@@ -23,7 +24,7 @@ export function RestoreConflictDialog({ deleted }: { deleted: Restorable }) {
     showsErrorsInline: true,
   });
   return (
-    <Modal opened onClose={close} title={`Restore ${deleted.name}`}>
+    <Dialog onClose={close} title={`Restore ${deleted.name}`}>
       <Form onSubmit={() => change.mutate(undefined)}>
         <Stack>
           <p>
@@ -41,6 +42,6 @@ export function RestoreConflictDialog({ deleted }: { deleted: Restorable }) {
           </Group>
         </Stack>
       </Form>
-    </Modal>
+    </Dialog>
   );
 }

@@ -1,6 +1,7 @@
-import { Modal, Stack, Text } from '@mantine/core';
+import { Stack, Text } from '@mantine/core';
 import { useEffect, useState } from 'react';
 import type { User } from '../api/login';
+import { Dialog } from '../ui/dialog';
 import { useSubject } from '../api/subject';
 import { SignInOptions } from './sign-in/sign-in-options';
 import { closePalette, isPaletteOpen } from './palette';
@@ -38,7 +39,7 @@ export function SessionExpiredDialog({ user }: { user: User }) {
   const isCovered = useSubject(isPaletteOpen) && isPaused;
   useEffect(() => void (isCovered && closePalette()), [isCovered]);
   return (
-    <Modal
+    <Dialog
       opened={isPaused}
       onClose={() => undefined}
       withCloseButton={false}
@@ -50,6 +51,6 @@ export function SessionExpiredDialog({ user }: { user: User }) {
         <Text size="sm">Sign in again to continue. Your edits are still here.</Text>
         <SignInOptions key={user.id} knownEmail={user.email} isInDialog />
       </Stack>
-    </Modal>
+    </Dialog>
   );
 }

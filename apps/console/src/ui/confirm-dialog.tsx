@@ -1,5 +1,7 @@
-import { Button, Group, Modal, Stack, Text } from '@mantine/core';
+import { Button, Group, Stack, Text } from '@mantine/core';
 import type { ReactNode } from 'react';
+import { Dialog } from './dialog';
+import { useConfirmation } from './use-confirmation';
 
 interface ConfirmDialogProps {
   readonly isOpen: boolean;
@@ -14,7 +16,7 @@ interface ConfirmDialogProps {
 }
 
 /** Asks the user to confirm an action that is hard to undo. */
-export const ConfirmDialog = ({
+export function ConfirmDialog({
   isOpen,
   onClose,
   label,
@@ -22,25 +24,21 @@ export const ConfirmDialog = ({
   isReady = true,
   onConfirm,
   children,
-}: ConfirmDialogProps) => (
-  <Modal opened={isOpen} onClose={onClose} title={`${[label, target].filter(Boolean).join(' ')}?`}>
-    <Stack>
-      <Text component="div">{children}</Text>
-      <Group justify="flex-end">
-        <Button variant="default" onClick={onClose} data-autofocus>
-          Cancel
-        </Button>
-        <Button
-          color="red"
-          disabled={!isReady}
-          onClick={() => {
-            onClose();
-            onConfirm();
-          }}
-        >
-          {label}
-        </Button>
-      </Group>
-    </Stack>
-  </Modal>
-);
+}: ConfirmDialogProps) {
+  const { confirm, isRunning } = useConfirmation(onConfirm, onClose);
+  return (
+    <Dialog opened={isOpen} onClose={onClose} title={`${[label, target].filter(Boolean).join(' ')}?`}>
+      <Stack>
+        <Text component="div">{children}</Text>
+        <Group justify="flex-end">
+          <Button variant="default" onClick={onClose} data-autofocus>
+            Cancel
+          </Button>
+          <Button color="red" disabled={!isReady} loading={isRunning} onClick={confirm}>
+            {label}
+          </Button>
+        </Group>
+      </Stack>
+    </Dialog>
+  );
+}

@@ -1,7 +1,6 @@
-import { Modal } from '@mantine/core';
 import type { ReactNode } from 'react';
-import type { ModalProps } from '@mantine/core';
 import { DialogForm, type DialogFormProps } from './form';
+import { Dialog } from './dialog';
 
 interface FormDialogProps extends DialogFormProps {
   readonly title: string;
@@ -13,12 +12,7 @@ interface FormDialogProps extends DialogFormProps {
 
 /** A dialog with a form, the error of its last submission, and a submit button. */
 export const FormDialog = ({ title, size, result, onClose, ...formProps }: FormDialogProps) => (
-  <CredentialDialog opened onClose={onClose} title={title} size={size} isRevealed={Boolean(result)}>
+  <Dialog onClose={onClose} title={title} size={size ?? 'lg'} showsCredential={Boolean(result)}>
     {result ?? <DialogForm {...formProps} />}
-  </CredentialDialog>
-);
-
-/** A credential is shown only once, so neither an outside click nor Escape closes the dialog while it is visible. */
-export const CredentialDialog = ({ isRevealed, ...props }: ModalProps & { readonly isRevealed: boolean }) => (
-  <Modal size="lg" closeOnClickOutside={!isRevealed} closeOnEscape={!isRevealed} {...props} />
+  </Dialog>
 );

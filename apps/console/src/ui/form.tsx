@@ -21,7 +21,7 @@ export interface DialogFormProps {
   readonly children: ReactNode;
 }
 
-/** The form of a `FormDialog`, for components that render their own `Modal`. */
+/** The form of a `FormDialog`, for components that render their own `Dialog`. */
 export function DialogForm({ submitLabel, canSubmit = true, mutation, onSubmit, children }: DialogFormProps) {
   return (
     <Form onSubmit={onSubmit}>

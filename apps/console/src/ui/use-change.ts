@@ -1,6 +1,6 @@
 import type { QueryKey } from '@tanstack/react-query';
-import { useMutation } from '@tanstack/react-query';
 import { notifySuccess, notifyError } from './notices';
+import { useAction } from '../api/actions';
 import { type AcceptQuery, type IdempotencyHeader, retryWrite } from '../api/retry-write';
 import { queryClient } from '../api/queries';
 
@@ -19,7 +19,7 @@ export const useChange = <Input, Result>(
   send: (input: Input, header: IdempotencyHeader, query: AcceptQuery) => Promise<Result>,
   { invalidates, successMessage, onDone, showsErrorsInline = false }: ChangeOptions<Input, Result>,
 ) =>
-  useMutation({
+  useAction({
     mutationFn: (input: Input) => retryWrite((header, query) => send(input, header, query)),
     onSuccess: (result, input) => {
       for (const queryKey of invalidates) void queryClient.invalidateQueries({ queryKey });

@@ -1,8 +1,8 @@
 import { isJsonArray, isJsonObject, isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { JsonValue, MaybeJson } from '@config-guardian/values';
-import { Modal } from '@mantine/core';
 import { lazy, Suspense, useRef, useState } from 'react';
 import { exactValueOf } from '../../json/json-changes';
+import { Dialog } from '../../ui/dialog';
 import { pretty } from '../../json/json-tree';
 import { PlainDataContext, useIsPlainData } from '../../ui/plain-data-context';
 import { UserText } from '../../ui/user-text';
@@ -80,7 +80,7 @@ function CompareButton({ environment, label, text, value, own, fieldName }: Comp
         <UserText isCode>{text}</UserText>
       </button>
       {isOpen && (
-        <Modal opened onClose={close} size="xl" title={<UserText>{`${label} in ${environment.name}`}</UserText>}>
+        <Dialog onClose={close} size="xl" title={<UserText>{`${label} in ${environment.name}`}</UserText>}>
           <Suspense>
             <PlainDataContext value={isPlainData}>
               <DiffView
@@ -91,7 +91,7 @@ function CompareButton({ environment, label, text, value, own, fieldName }: Comp
               />
             </PlainDataContext>
           </Suspense>
-        </Modal>
+        </Dialog>
       )}
     </>
   );

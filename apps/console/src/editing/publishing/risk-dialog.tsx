@@ -1,7 +1,7 @@
 import { pluralize } from '@config-guardian/values';
 import { Button, Group, Stack, Text } from '@mantine/core';
 import type { RiskQuestion } from '../../api/risk-questions';
-import { StackedModal } from '../../ui/stacked-modal';
+import { Dialog } from '../../ui/dialog';
 import { WriteWarnings } from './write-warnings';
 
 /** Above the dialog that has sent the write. */
@@ -12,7 +12,7 @@ export function RiskDialog({ question: { risks, answer } }: { readonly question:
   const decline = (): void => answer(false);
   const title = risks.length === 1 ? 'Accept this risk?' : 'Accept these risks?';
   return (
-    <StackedModal title={title} size="lg" zIndex={zIndex} onClose={decline}>
+    <Dialog isStacked title={title} size="lg" zIndex={zIndex} onClose={decline}>
       <Stack>
         <WriteWarnings warnings={risks} onRemedy={decline} />
         <Text size="sm">The change is saved only if you accept.</Text>
@@ -26,6 +26,6 @@ export function RiskDialog({ question: { risks, answer } }: { readonly question:
           </Button>
         </Group>
       </Stack>
-    </StackedModal>
+    </Dialog>
   );
 }

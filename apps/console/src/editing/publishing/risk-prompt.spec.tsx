@@ -1,7 +1,7 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
-import { Modal } from '@mantine/core';
 import { screen, waitFor } from '@testing-library/react';
 import { mockApi, problem, renderPage } from '../../../test/render-page';
+import { Dialog } from '../../ui/dialog';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { RiskPrompt } from './risk-prompt';
@@ -19,7 +19,7 @@ function startWrite(responses: Readonly<Record<string, unknown>>) {
   const onClose = jest.fn();
   const { user } = renderPage(
     <>
-      <Modal opened title="Publish" onClose={onClose} />
+      <Dialog title="Publish" onClose={onClose} />
       <RiskPrompt />
     </>,
   );

@@ -1,7 +1,7 @@
-import { useMutation } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { projectProtectionQuery } from '../../api/change-requests';
+import { useAction } from '../../api/actions';
 import type { ChangeRequestDetail, ChangeRequestInput } from '../../api/change-requests';
 import { hasCode } from '../../api/problem';
 import type { InputError } from '../../api/problem';
@@ -93,7 +93,7 @@ export interface PublishActionsProps {
 /** Opens the change request, and interprets the failure of the last attempt, whether a write or a change request. */
 function useAttempt({ projectId, error, buildRequest, onRequested, ...props }: PublishActionsProps) {
   const start = useStartRollout();
-  const submitRequest = useMutation({
+  const submitRequest = useAction({
     mutationFn: async ({ startsRollout, ...options }: Partial<ChangeRequestInput> & { startsRollout: boolean }) => {
       const isStartable = ({ actions }: ChangeRequestDetail) => startsRollout && actions.includes('start');
       const [request] = await openRequests(await buildRequest(), options, isStartable, props.sendRequest);

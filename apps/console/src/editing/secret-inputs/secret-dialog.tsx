@@ -1,9 +1,9 @@
 import { Group, Stack } from '@mantine/core';
 import type { FormEvent, ReactNode } from 'react';
 import { PublishTarget } from '../publishing/connected-instances';
+import { Dialog } from '../../ui/dialog';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
-import { StackedModal } from '../../ui/stacked-modal';
 
 interface SecretDialogProps {
   readonly projectId: string;
@@ -27,7 +27,7 @@ export function SecretDialog({ projectId, title, label, onSubmit, onClose, child
     if (!props.actions && props.disabledReason === undefined && !props.isPending) onSubmit();
   };
   return (
-    <StackedModal onClose={onClose} title={title} size={props.actions ? 'lg' : undefined}>
+    <Dialog isStacked onClose={onClose} title={title} size={props.actions ? 'lg' : undefined}>
       <form onSubmit={submit} autoComplete="off">
         <Stack>
           {children}
@@ -44,6 +44,6 @@ export function SecretDialog({ projectId, title, label, onSubmit, onClose, child
           )}
         </Stack>
       </form>
-    </StackedModal>
+    </Dialog>
   );
 }

@@ -1,8 +1,9 @@
 import { Autocomplete, Checkbox, Group, PasswordInput, Radio, TextInput } from '@mantine/core';
 import { useInputState, useDebouncedValue } from '@mantine/hooks';
-import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
+import { useAction } from '../../api/actions';
 import { login } from '../../api/login';
 import { hasCode } from '../../api/problem';
 import { currentUserQuery, queryClient, usersQuery } from '../../api/queries';
@@ -71,7 +72,7 @@ export function AddMember({ access }: { access: Access }) {
   const name = kind === 'user' ? text.trim().toLowerCase() : text.trim();
   const isNewUser = useCanCreateAccount(kind === 'user' ? name : '');
   const projects = access.managed.filter(({ id }) => projectIds.includes(id));
-  const add = useMutation({
+  const add = useAction({
     mutationFn: async () => {
       if (isNewUser) await createAccount(name, password);
       setPassword('');

@@ -1,6 +1,7 @@
 import { Group, Stack } from '@mantine/core';
-import { useMutation, useQueries } from '@tanstack/react-query';
+import { useQueries } from '@tanstack/react-query';
 import type { Project } from '../../ui/project-family';
+import { useAction } from '../../api/actions';
 import { memberLeftoversQuery } from '../../api/deletion';
 import { Avatar } from '../../ui/avatar';
 import { environmentNameOf, EnvironmentBadge } from '../../ui/environment';
@@ -43,7 +44,7 @@ async function setRole(member: MemberRoles, { projects, role, caveats }: Selecti
 /** A member's role in each environment, editable where the current user is an admin. */
 export function MemberRow({ member, access }: { member: MemberRoles; access: Access }) {
   const { accessible, managed, unmanaged, hasEnvironments } = access;
-  const change = useMutation({ mutationFn: (selection: Selection) => setRole(member, selection) });
+  const change = useAction({ mutationFn: (selection: Selection) => setRole(member, selection) });
   const roleMenu = (projects: readonly Project[], caveats?: readonly string[]) => (
     <RoleMenu member={member} projects={projects} onSelect={(role) => change.mutate({ projects, role, caveats })} />
   );
@@ -186,7 +187,7 @@ function RoleMenu({ member, projects, onSelect }: RoleMenuProps) {
 /** Removes a member from a project and its environments. Lists the roles that they will lose, and offers an undo. */
 function RemoveMember({ member, access }: { member: MemberRoles; access: Access }) {
   const { accessible, inaccessible, managed, unmanaged } = access;
-  const refresh = useMutation({
+  const refresh = useAction({
     mutationFn: () =>
       Promise.all(accessible.map(({ id }) => queryClient.invalidateQueries({ queryKey: ['project', id, 'roles'] }))),
   });

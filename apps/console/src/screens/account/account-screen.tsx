@@ -1,8 +1,9 @@
 import { Button, PasswordInput, Title, Group, Stack } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
-import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { useAction } from '../../api/actions';
 import { api, dataOf } from '../../api/client';
 import { login } from '../../api/login';
 import { sessionsQuery, currentUserQuery, queryClient } from '../../api/queries';
@@ -98,7 +99,7 @@ function RevokeSessionsDialog({ revocation, onClose }: { revocation: Revocation;
   const { sessionId, createdAt } = revocation;
   const isAll = sessionId === undefined;
   const isSsoUser = useIsSsoUser();
-  const revoke = useMutation({
+  const revoke = useAction({
     mutationFn: async () => {
       await dataOf(
         api.POST('/v1/auth/sessions/end', {

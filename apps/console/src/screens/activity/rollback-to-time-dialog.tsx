@@ -1,7 +1,8 @@
-import { Modal, Select, Text, Alert } from '@mantine/core';
+import { Select, Text, Alert } from '@mantine/core';
 import { useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
 import type { Activity } from '../../api/activity';
+import { Dialog } from '../../ui/dialog';
 import { api, dataOf } from '../../api/client';
 import { fullNameOf } from '../../ui/environment';
 import { UserText } from '../../ui/user-text';
@@ -42,15 +43,14 @@ function Rollback(props: RollbackProps) {
 
 /** Rolls configs back to a point in time. */
 export const RollbackToTimeDialog = (props: RollbackProps & { readonly keys: readonly string[] }) => (
-  <Modal
-    opened
+  <Dialog
     onClose={props.onClose}
     size="xl"
     title={`Roll back ${props.keys.length === 1 ? props.keys[0] : `${props.keys.length} configs`}`}
   >
     <RolloutsToHalt projectId={props.projectId} />
     <Rollback {...props} />
-  </Modal>
+  </Dialog>
 );
 
 interface RollbackToChangeDialogProps {
@@ -72,7 +72,7 @@ export function RollbackToChangeDialog({
   const [chosenId, setChosenId] = useState(items[0]?.projectId ?? null);
   const projectId = (places.find((place) => place.projectId === chosenId) ?? places[0])?.projectId ?? '';
   return (
-    <Modal opened onClose={onClose} size="xl" title="Roll back to here">
+    <Dialog onClose={onClose} size="xl" title="Roll back to here">
       <Text c="dimmed" size="sm" mb="sm">
         This change stays. Later changes to {configKey ? <UserText isCode>{configKey}</UserText> : 'all configs'} in its
         environment are reversed.
@@ -97,7 +97,7 @@ export function RollbackToChangeDialog({
         keys={configKey ? [configKey] : undefined}
         onClose={onClose}
       />
-    </Modal>
+    </Dialog>
   );
 }
 

@@ -1,10 +1,11 @@
-import { Box, Button, Group, Modal, Stack, Text, Title, TextInput } from '@mantine/core';
+import { Box, Button, Group, Stack, Text, Title, TextInput } from '@mantine/core';
 import { useInputState, useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import { formatCount, formatLastUse } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
+import { Dialog } from '../../ui/dialog';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
@@ -20,7 +21,7 @@ import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { ConnectionStatus } from './connection-status';
 import { RadioList } from '../../ui/radio-list';
-import { FormDialog, CredentialDialog } from '../../ui/form-dialog';
+import { FormDialog } from '../../ui/form-dialog';
 
 /** In seconds. */
 const gracePeriods = [
@@ -191,18 +192,18 @@ function RotateKeyDialog({ projectId, keyUse, onRotated, onClose }: RotateKeyDia
   );
   if (rotate.data)
     return (
-      <CredentialDialog
-        opened
+      <Dialog
+        size="lg"
         onClose={onClose}
         title="Your new API key"
 
-        isRevealed
+        showsCredential
       >
         <ApiKeyReveal apiKey={rotate.data.apiKey} onDone={onClose} />
-      </CredentialDialog>
+      </Dialog>
     );
   return (
-    <Modal opened onClose={onClose} title="Rotate API key">
+    <Dialog onClose={onClose} title="Rotate API key">
       <Stack>
         <PublishTarget projectId={projectId} />
         <Text size="sm">{keyUse && describeUse(keyUse)} Named keys stay valid.</Text>
@@ -225,7 +226,7 @@ function RotateKeyDialog({ projectId, keyUse, onRotated, onClose }: RotateKeyDia
           </PublishButton>
         </Group>
       </Stack>
-    </Modal>
+    </Dialog>
   );
 }
 

@@ -1,9 +1,10 @@
 import { Alert, Button, Select } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
-import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams, useSearch, useNavigate } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { useAction } from '../../api/actions';
 import { api, dataOf } from '../../api/client';
 import type { AuditFilter } from '../../api/queries';
 import {
@@ -78,7 +79,7 @@ function AuditLog({ projectId }: { readonly projectId: string | undefined }) {
   // A preset counts back from now, which would change the query on every render.
   const filter = useMemo(() => toAuditFilter(projectId, search), [projectId, search]);
   const list = useInfiniteQuery(auditLogQuery(filter));
-  const verify = useMutation({ mutationFn: () => dataOf(api.GET('/v1/audit/verify')) });
+  const verify = useAction({ mutationFn: () => dataOf(api.GET('/v1/audit/verify')) });
   const isFiltered = Object.values(search).some(Boolean) || list.isPlaceholderData;
   return (
     <Screen

@@ -1,7 +1,8 @@
-import { Button, Modal } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { proposeRollback } from '../activity/rollback-proposal';
+import { Dialog } from '../../ui/dialog';
 import { PublishItems } from '../drafts/publish-items';
 
 interface RestoreValuesProps {
@@ -42,7 +43,7 @@ export function RestoreValues({ incidentId, projectIds }: RestoreValuesProps) {
         </Button>
       )}
       {isOpen && (
-        <Modal opened onClose={dialog.close} size="xl" title={title}>
+        <Dialog onClose={dialog.close} size="xl" title={title}>
           <PublishItems
             queryKey={['restore', projectIds]}
             fetchProposal={() => proposeLastGood(projectIds)}
@@ -54,7 +55,7 @@ export function RestoreValues({ incidentId, projectIds }: RestoreValuesProps) {
             isInitiallySelected
             onClose={dialog.close}
           />
-        </Modal>
+        </Dialog>
       )}
     </>
   );

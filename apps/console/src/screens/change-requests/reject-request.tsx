@@ -1,6 +1,7 @@
-import { Button, Group, Modal, Stack, Textarea } from '@mantine/core';
+import { Button, Group, Stack, Textarea } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { ChangeButton } from '../../ui/change-button';
+import { Dialog } from '../../ui/dialog';
 import { Form } from '../../ui/form';
 
 interface RejectRequestProps {
@@ -17,7 +18,7 @@ export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) 
     onReject(reason.trim());
   };
   return (
-    <Modal opened onClose={onClose} title={`Reject ${title}`}>
+    <Dialog onClose={onClose} title={`Reject ${title}`}>
       <Form onSubmit={submit}>
         <Stack>
           <Textarea
@@ -44,6 +45,6 @@ export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) 
           </Group>
         </Stack>
       </Form>
-    </Modal>
+    </Dialog>
   );
 }

@@ -1,7 +1,8 @@
-import { Alert, Button, Modal, Stack } from '@mantine/core';
+import { Alert, Button, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { cacheRequest } from '../../api/change-requests';
+import { Dialog } from '../../ui/dialog';
 import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import { configQuery, queryClient } from '../../api/queries';
@@ -38,13 +39,13 @@ export function TemporaryChangeActions({ request, size }: { request: ChangeReque
           </Button>
         ))}
       {action && (
-        <Modal opened onClose={close} size="lg" title={`${labels[action]}: ${request.title}`}>
+        <Dialog onClose={close} size="lg" title={`${labels[action]}: ${request.title}`}>
           {action === 'expire' ? (
             <Expire request={request} onClose={close} />
           ) : (
             <TakeOver request={request} isExtension={action === 'extend'} onClose={close} />
           )}
-        </Modal>
+        </Dialog>
       )}
     </>
   );

@@ -1,8 +1,9 @@
 import { Alert, Button, Group, Stack, TextInput, Title } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { api, dataOf } from '../../api/client';
+import { useAction } from '../../api/actions';
 import { currentUserQuery } from '../../api/queries';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
@@ -37,7 +38,7 @@ interface LocalLoginProps {
 
 /** The CLI runs on the same machine as the browser, and receives the grant through a redirect. */
 function LocalLogin({ machine, code, url, goTo }: LocalLoginProps) {
-  const authorize = useMutation({
+  const authorize = useAction({
     mutationFn: () => createGrant(code, machine, true),
     onSuccess: ({ answer }) => goTo(`${url}?answer=${encodeURIComponent(answer ?? '')}`),
   });
@@ -65,7 +66,7 @@ function CodeLogin({ machine }: { machine: string }) {
   const codeError = parsedCode
     ? 'This code has a typo. Compare it with the one in your terminal.'
     : 'The code has 15 characters: digits and the letters a to f';
-  const authorize = useMutation({ mutationFn: () => createGrant(code ?? '', machine, false) });
+  const authorize = useAction({ mutationFn: () => createGrant(code ?? '', machine, false) });
   const submit = (): void => {
     if (code !== undefined) authorize.mutate();
   };

@@ -1,8 +1,10 @@
-import { Button, Modal, Stack, Text } from '@mantine/core';
+import { Button, Stack, Text } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { useAction } from '../../api/actions';
+import { Dialog } from '../../ui/dialog';
 import { checkAgainstSchema } from '../../api/content-check';
 import { useSubject } from '../../api/subject';
 import { useDryRun } from '../../api/dry-run';
@@ -54,7 +56,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
   const publication = { text, note, ...(schemaId !== null && { schemaId }) };
   const request = buildPublishRequest(current, base.version, publication, `Change the schema of ${current.key}`);
   const dryRun = useDryRun(validation.data?.length === 0 ? request.items : []);
-  const publish = useMutation({
+  const publish = useAction({
     mutationFn: (intent: WriteIntent) => publishText(current, base.version, { ...publication, ...intent }),
     onSuccess: (published) => {
       editSession.markPublished(toBaseVersion(published));
@@ -70,7 +72,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
         : undefined;
   const isValidated = validation.fetchStatus === 'idle';
   return (
-    <Modal opened onClose={onClose} title={`Change the schema of ${current.key}`} size="lg">
+    <Dialog onClose={onClose} title={`Change the schema of ${current.key}`} size="lg">
       <Stack>
         <SchemaChoice projectId={projectId} value={schemaId} onChange={setSchemaId} />
         {text !== base.text && (
@@ -119,6 +121,6 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
           onBack={onClose}
         />
       </Stack>
-    </Modal>
+    </Dialog>
   );
 }

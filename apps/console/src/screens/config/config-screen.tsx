@@ -1,9 +1,10 @@
 import { Alert, Skeleton, Button, Stack } from '@mantine/core';
-import { useQuery, useInfiniteQuery, useMutation } from '@tanstack/react-query';
+import { useQuery, useInfiniteQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { lazy, Suspense, useState } from 'react';
 import { hasCode } from '../../api/problem';
+import { useAction } from '../../api/actions';
 import { configQuery, queryClient, revisionQuery, projectPermissionsQuery, revisionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../editing/document/edit-session';
@@ -118,7 +119,7 @@ function MissingConfig({ draftKey: { projectId, key }, children }: MissingConfig
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const canRestore = !removal && !deletion?.source && lastRevision && access?.permissions.includes('config.rollback');
   const dryRun = useDryRun(canRestore ? buildRestoreRequest(lastRevision).items : []);
-  const restore = useMutation({
+  const restore = useAction({
     mutationFn: recreateConfig,
     onError: (error, deleted) => notifyRejection(error, () => buildRestoreRequest(deleted)),
   });

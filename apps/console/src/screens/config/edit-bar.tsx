@@ -1,8 +1,9 @@
-import { ActionIcon, Button, Group, Tooltip, Checkbox, Modal, Stack, TextInput } from '@mantine/core';
+import { ActionIcon, Button, Group, Tooltip, Checkbox, Stack, TextInput } from '@mantine/core';
 import { useId, useMemo, useState } from 'react';
 import { formatCount, jsonText, parseStored, tokensOf, truncate, valueAt } from '@config-guardian/values';
 import { useInputState, useDisclosure } from '@mantine/hooks';
 import type { ApiSchemas } from '../../api/client';
+import { Dialog } from '../../ui/dialog';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../editing/document/edit-session';
 import { CurrentEnvironment } from '../../shell/current-environment';
@@ -154,7 +155,7 @@ function ScheduleValuesDialog({ current, onClose }: { current: Config; onClose: 
   const describe = (path: string): string =>
     `${formatPointer(path)}: ${truncate(jsonText(valueAt(document, tokensOf(path) ?? []) ?? null), maxValueLength)}`;
   return (
-    <Modal opened onClose={onClose} size="lg" title={`Set values of ${key} again later`}>
+    <Dialog onClose={onClose} size="lg" title={`Set values of ${key} again later`}>
       <Stack>
         <p>
           The selected values are set to what they are now, even if another change replaces them before then. Values in
@@ -196,6 +197,6 @@ function ScheduleValuesDialog({ current, onClose }: { current: Config; onClose: 
           onBack={onClose}
         />
       </Stack>
-    </Modal>
+    </Dialog>
   );
 }

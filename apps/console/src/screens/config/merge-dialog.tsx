@@ -1,8 +1,9 @@
-import { Button, Group, Modal, Radio, Stack, Text } from '@mantine/core';
+import { Button, Group, Radio, Stack, Text } from '@mantine/core';
 import { fieldNameOf, type ValueLocation, splitLines } from '@config-guardian/values';
 import type { LineConflict } from '@config-guardian/values';
 import { useState } from 'react';
 import { changesBetween } from '../../json/json-changes';
+import { Dialog } from '../../ui/dialog';
 import type { Conflict, Merge, Resolution, Resolutions } from '../../json/json-merge';
 import { parseJson } from '../../json/json-tree';
 import { referenceSuffix } from '../../json/pointer-labels';
@@ -101,7 +102,7 @@ export function MergeDialog({
   const locationOf = ({ pointer }: Conflict): ValueLocation => ({ key: configKey, pointer });
   const isResolved = conflicts.every((conflict) => resolutions.has(conflict));
   return (
-    <Modal opened onClose={onClose} size="lg" title="Resolve conflicts">
+    <Dialog onClose={onClose} size="lg" title="Resolve conflicts">
       <Stack>
         <Text size="sm">
           Choose what to keep. {localChanges.length > 0 && 'Your other changes are kept. '}You can review the diff
@@ -172,6 +173,6 @@ export function MergeDialog({
           </Button>
         </Group>
       </Stack>
-    </Modal>
+    </Dialog>
   );
 }

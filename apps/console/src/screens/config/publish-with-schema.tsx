@@ -1,7 +1,7 @@
 import { Stack, Text } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { useAction } from '../../api/actions';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { hasCode } from '../../api/problem';
@@ -65,7 +65,7 @@ export function PublishWithSchema({ current, editSession, generated, text, base,
     setSavedSchema(saved);
     return { text, note: '', schemaId: saved.id };
   };
-  const publish = useMutation({
+  const publish = useAction({
     mutationFn: async (intent: WriteIntent) =>
       publishText(current, base.version, { ...(await preparePublication()), ...intent }),
     onSuccess: (result) => {

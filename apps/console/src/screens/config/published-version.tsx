@@ -1,7 +1,8 @@
 import { formatCount, groupByInstance } from '@config-guardian/values';
 import { CloseButton } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { changeHealthQuery } from '../../api/change-health';
+import { useAction } from '../../api/actions';
 import { selectRestarts } from '../../api/pending-restarts';
 import type { ApiSchemas } from '../../api/client';
 import { instancesQuery } from '../../api/queries';
@@ -83,7 +84,7 @@ interface PublishedVersionProps {
 /** Confirms a publication and shows its rollout. Offers an undo while it is still the latest version. */
 export function PublishedVersion({ current, editSession }: PublishedVersionProps) {
   const publication = useSubject(publications).get(idOf(current));
-  const undo = useMutation({
+  const undo = useAction({
     mutationFn: ({ publishedConfig }: RecentPublication) => {
       const { projectId, key, version, modIndex } = publishedConfig;
       const onUndone = async (): Promise<void> => {

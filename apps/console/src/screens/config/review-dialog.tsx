@@ -1,7 +1,9 @@
-import { Modal, Stack, Text } from '@mantine/core';
-import { useQuery, useMutation } from '@tanstack/react-query';
+import { Stack, Text } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { useAction } from '../../api/actions';
+import { Dialog } from '../../ui/dialog';
 import { hasCode } from '../../api/problem';
 import { schemaQuery, configQuery, queryClient } from '../../api/queries';
 import { DiffView } from '../../editing/document/diff-view';
@@ -23,7 +25,7 @@ import { notifyPublished } from './published-version';
 /** Publishes the draft. While the write is being retried, `retryReason` holds the reason. */
 function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: EditSession, onDone: () => void) {
   const [retryReason, setRetryReason] = useState<string>();
-  const publish = useMutation({
+  const publish = useAction({
     mutationFn: (publication: Publication) =>
       publishText({ projectId, key }, editSession.base.get().version, publication, setRetryReason),
     onSettled: () => setRetryReason(undefined),
@@ -84,7 +86,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
   const dryRun = useDryRun([item]);
   const isConflict = hasCode(publish.error, 'version-conflict');
   return (
-    <Modal opened onClose={onClose} size="xl" title={`Publish ${current.key}`}>
+    <Dialog onClose={onClose} size="xl" title={`Publish ${current.key}`}>
       <Stack>
         <ChangeList
           configKey={key}
@@ -128,6 +130,6 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
           onBack={onClose}
         />
       </Stack>
-    </Modal>
+    </Dialog>
   );
 }

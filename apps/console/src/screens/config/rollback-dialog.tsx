@@ -1,7 +1,9 @@
-import { Modal, Stack, Text } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { Stack, Text } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { useAction } from '../../api/actions';
+import { Dialog } from '../../ui/dialog';
 import { projectPermissionsQuery, revisionQuery, schemaQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { useDryRun } from '../../api/dry-run';
@@ -32,13 +34,13 @@ export function RollbackDialog({ current, editSession, version, onClose }: Rollb
   const { projectId, key } = current;
   const targetQuery = useQuery(revisionQuery(projectId, key, version));
   return (
-    <Modal opened onClose={onClose} size="xl" title={`Roll back ${key} to version ${version}`}>
+    <Dialog onClose={onClose} size="xl" title={`Roll back ${key} to version ${version}`}>
       <QueryView query={targetQuery}>
         {(targetRevision) => (
           <Preview current={current} editSession={editSession} targetRevision={targetRevision} onClose={onClose} />
         )}
       </QueryView>
-    </Modal>
+    </Dialog>
   );
 }
 
@@ -70,7 +72,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
   const rollback = { operation: 'rollback', targetVersion: after.version, expectedVersion: current.version } as const;
   const items = isUpdate ? request.items : [{ projectId, key, ...rollback }];
   const dryRun = useDryRun(access && !isIdentical ? items : []);
-  const publish = useMutation({
+  const publish = useAction({
     // `current` may already be the new version when the write returns, so the old one is taken from this render.
     mutationFn: async (intent: WriteIntent) => {
       const published = await rollBack(current, after, note, intent);

@@ -1,9 +1,10 @@
 import { Checkbox, Group, Stack } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { Delegation } from '../../api/delegation';
+import { useAction } from '../../api/actions';
 import { delegationQuery, setDelegation } from '../../api/delegation';
 import { projectPermissionsQuery, projectQuery, queryClient } from '../../api/queries';
 import { CurrentEnvironment } from '../../shell/current-environment';
@@ -77,7 +78,7 @@ function DelegationForm({ projectId, current, isBase, isSystemAdmin }: Delegatio
   const environments = useEnvironments(projectId);
   const isUnchanged =
     editorsCreateConfigs === current.editorsCreateConfigs && adminsCopyProject === current.adminsCopyProject;
-  const save = useMutation({
+  const save = useAction({
     mutationFn: async () => {
       if (!isUnchanged) await setDelegation(projectId, edits);
       if (includesEnvironments) await changeEach(environments, ({ id }) => setDelegation(id, { editorsCreateConfigs }));

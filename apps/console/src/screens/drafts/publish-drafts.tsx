@@ -1,7 +1,8 @@
 import { Checkbox, Group, Stack, Text, TextInput } from '@mantine/core';
-import { useMutation, useQueries } from '@tanstack/react-query';
+import { useQueries } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { projectProtectionQuery } from '../../api/change-requests';
+import { useAction } from '../../api/actions';
 import { api, dataOf } from '../../api/client';
 import { hasCode, messageOf } from '../../api/problem';
 import { configQuery, queryClient, revisionQuery } from '../../api/queries';
@@ -303,7 +304,7 @@ function publishLabel(selectedCount: number, draftCount: number): string {
 
 /** Merges a newer version into a draft, or explains why it cannot. */
 function NewerVersionMerge({ draft: { projectId, key }, version }: { draft: DraftKey; version: number }) {
-  const { mutate, error } = useMutation({ mutationFn: (newer: number) => rebaseDraft({ projectId, key }, newer) });
+  const { mutate, error } = useAction({ mutationFn: (newer: number) => rebaseDraft({ projectId, key }, newer) });
   useEffect(() => mutate(version), [mutate, version]);
   return error ? (
     <span className="error">{messageOf(error)}</span>

@@ -1,10 +1,11 @@
 import { findStagedProjects, formatCount, splitByStages, truncate } from '@config-guardian/values';
 import { Alert, Stack } from '@mantine/core';
 import type { QueryKey } from '@tanstack/react-query';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import type { ChangeItem } from '../../api/change-requests';
+import { useAction } from '../../api/actions';
 import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
 import { messageOf } from '../../api/problem';
@@ -215,7 +216,7 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
   const previewFields = proposal.worseApps?.length ? recovery : reverts && { reverts };
   const dryRun = useChangesetsDryRun(selectedBatches.map((batch) => ({ items: batch, ...previewFields })));
   const warnsOfPartialUndo = dryRun.warnings.some(({ code }) => code === 'undo-incomplete');
-  const publish = useMutation({
+  const publish = useAction({
     mutationFn: (intent: WriteIntent) => publishInOrder(buildChangesets().map((body) => ({ ...body, ...intent }))),
     onSuccess: (outcome) => {
       for (const queryKey of [...affectedQueryKeys, ['changeset'], ['request']])

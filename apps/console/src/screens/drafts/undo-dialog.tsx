@@ -1,5 +1,5 @@
-import { Modal } from '@mantine/core';
 import type { PastChange } from '../../editing/publishing/undo-changes';
+import { Dialog } from '../../ui/dialog';
 import { fetchUndoPlan } from '../../editing/publishing/undo-changes';
 import { undoTitle } from '../../editing/publishing/undo-title';
 import { PublishItems } from './publish-items';
@@ -11,7 +11,7 @@ interface UndoDialogProps {
 
 /** Previews the server's plan for undoing a change, and publishes it or opens a change request for it. */
 export const UndoDialog = ({ change: { index, title }, onClose }: UndoDialogProps) => (
-  <Modal opened onClose={onClose} size="lg" title={`Undo ${title}`}>
+  <Dialog onClose={onClose} size="lg" title={`Undo ${title}`}>
     <PublishItems
       queryKey={['undo', index]}
       fetchProposal={() => fetchUndoPlan(index)}
@@ -22,5 +22,5 @@ export const UndoDialog = ({ change: { index, title }, onClose }: UndoDialogProp
       isInitiallySelected
       onClose={onClose}
     />
-  </Modal>
+  </Dialog>
 );

@@ -1,10 +1,11 @@
 import { Button, Group, Stack, Text, Title } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
-import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { lazy, Suspense, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { useAction } from '../../api/actions';
 import { importConfigs } from '../../api/import';
 import { connectionsQuery } from '../../api/overview';
 import { configsQuery, projectQuery } from '../../api/queries';
@@ -42,7 +43,7 @@ export function SetupChecklist({ projectId = '' }: { projectId: string | undefin
   const enabled = project !== undefined;
   const configs = useInfiniteQuery({ ...configsQuery(projectId), enabled });
   const { data: connections } = useQuery({ ...connectionsQuery(projectId, project?.parentId), enabled });
-  const addSample = useMutation({
+  const addSample = useAction({
     mutationFn: (projectName: string) => importConfigs(projectId, sampleFile(projectName)),
     onSuccess: () => configs.refetch(),
   });

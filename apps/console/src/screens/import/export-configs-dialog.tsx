@@ -1,7 +1,7 @@
 import { Group, Radio, Text, TextInput } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf, openStream } from '../../api/client';
+import { useAction } from '../../api/actions';
 import { download } from '../../ui/download';
 import { FormDialog } from '../../ui/form-dialog';
 import { EnvironmentSelect } from './environment-select';
@@ -17,7 +17,7 @@ export function ExportConfigsDialog({ projectId, onClose }: { projectId: string;
   const [sourceId, setSourceId] = useState(projectId);
   const [format, setFormat] = useState('yaml');
   const [prefix, setPrefix] = useState('');
-  const save = useMutation({
+  const save = useAction({
     mutationFn: async () => {
       const filter = prefix === '' ? undefined : { prefix };
       const params = { path: { projectId: sourceId }, query: { limit: 1, ...filter } };

@@ -2,9 +2,9 @@ import { Button, Checkbox, Input, NativeSelect, Text } from '@mantine/core';
 import { useInputState, useDisclosure } from '@mantine/hooks';
 import type { ComponentProps } from 'react';
 import { hasTemplateConstructs } from '@config-guardian/values';
-import { useMutation } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { checkAgainstSchema } from '../../api/content-check';
+import { useAction } from '../../api/actions';
 import type { EditedDocument } from '../../editing/document/edited-document';
 import { pretty } from '../../json/json-tree';
 import type { ImportedFile, ImportFormat } from './read-file';
@@ -45,9 +45,9 @@ function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportDialogPr
   const [file, setFile] = useState<File>();
   const [format, setFormat] = useState<ImportFormat>();
   const [isTemplate, setIsTemplate] = useInputState(wasTemplate);
-  const { mutate: startReading, reset, data: imported, error } = useMutation({ mutationFn: readChosenFile });
+  const { mutate: startReading, reset, data: imported, error } = useAction({ mutationFn: readChosenFile });
   useEffect(() => (file && format ? startReading({ file, format }) : reset()), [file, format, startReading, reset]);
-  const submit = useMutation({
+  const submit = useAction({
     mutationFn: async (content: ImportedFile) => {
       // The server would store a new template without placeholders as an object.
       const needsTemplate =

@@ -1,8 +1,9 @@
-import { Checkbox, CloseButton, Modal, NativeSelect, TextInput } from '@mantine/core';
+import { Checkbox, CloseButton, NativeSelect, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
-import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { type ProjectFamily, useProjectFamily } from '../../ui/project-family';
+import { useAction } from '../../api/actions';
+import { Dialog } from '../../ui/dialog';
 import { DialogForm } from '../../ui/form';
 import { UserText } from '../../ui/user-text';
 import { EnvironmentSelect } from './environment-select';
@@ -20,7 +21,7 @@ export function ImportConfigsDialog({ projectId, onClose }: { projectId: string;
   const [files, setFiles] = useState<readonly ChosenFile[]>([]);
   const [replaces, setReplaces] = useInputState(true);
   const family = useProjectFamily(projectId);
-  const preview = useMutation({
+  const preview = useAction({
     mutationFn: async (targetFamily: ProjectFamily) =>
       planImport({
         ...(await toProjectFile(files, targetId, targetFamily)),
@@ -28,7 +29,7 @@ export function ImportConfigsDialog({ projectId, onClose }: { projectId: string;
         onConflict: replaces ? 'replace' : 'skip',
       }),
   });
-  const add = useMutation({
+  const add = useAction({
     mutationFn: (added: readonly File[]) => Promise.all(added.map(inspectFile)),
     onSuccess: (added) => {
       // Choosing a file again replaces it, because the user may have corrected it.
@@ -40,7 +41,7 @@ export function ImportConfigsDialog({ projectId, onClose }: { projectId: string;
     },
   });
   return (
-    <Modal opened onClose={onClose} title="Import configs" size="lg">
+    <Dialog onClose={onClose} title="Import configs" size="lg">
       {preview.data ? (
         <ImportPreview plan={preview.data} onBack={preview.reset} onClose={onClose} />
       ) : (
@@ -75,7 +76,7 @@ export function ImportConfigsDialog({ projectId, onClose }: { projectId: string;
           <Checkbox label="Replace configs that already exist" checked={replaces} onChange={setReplaces} />
         </DialogForm>
       )}
-    </Modal>
+    </Dialog>
   );
 }
 

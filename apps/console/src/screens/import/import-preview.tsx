@@ -1,8 +1,8 @@
 import { Button, Stack, Text } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import { Problem } from '../../api/problem';
+import { useAction } from '../../api/actions';
 import { queryClient } from '../../api/queries';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
@@ -28,7 +28,7 @@ interface ImportPreviewProps {
 
 export function ImportPreview({ plan: initialPlan, onBack, onClose }: ImportPreviewProps) {
   const [plan, setPlan] = useState(initialPlan);
-  const edit = useMutation({
+  const edit = useAction({
     mutationFn: ({ key, text }: { readonly key: string; readonly text: string }) => planEditedImport(plan, key, text),
     onSuccess: setPlan,
     onError: (error) => notifyError(error),
@@ -43,7 +43,7 @@ export function ImportPreview({ plan: initialPlan, onBack, onClose }: ImportPrev
   const items = batches.flat().sort((a, b) => Number(wouldBeRejected(b)) - Number(wouldBeRejected(a)));
   const createdCount = items.filter(({ operation }) => operation === 'create').length;
   const rejectedCount = items.filter(wouldBeRejected).length;
-  const publish = useMutation({
+  const publish = useAction({
     mutationFn: (intent: WriteIntent) => applyImport(plan, { ...intent, ...(note && { note }) }),
     onSuccess: ({ changesets }) => {
       const ids = changesets.flatMap((changeset) => ('id' in changeset ? changeset.id : []));

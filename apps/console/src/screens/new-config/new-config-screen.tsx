@@ -1,10 +1,10 @@
 import { formatOfFileName } from '@config-guardian/values';
 import { Stack, Text, TextInput } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { useNavigate, useParams } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import type { StackProps } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
+import { useAction } from '../../api/actions';
 import { retryWrite } from '../../api/retry-write';
 import { queryClient } from '../../api/queries';
 import { useDryRun } from '../../api/dry-run';
@@ -216,7 +216,7 @@ function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig }
   const { projectId, key, schemaId, editSession, validity, draftKeyOf, discard } = form;
   const navigate = useNavigate();
   const buildConfig = () => ({ key, schemaId, content: new JsonText(editSession?.document.text ?? '') });
-  const create = useMutation({
+  const create = useAction({
     mutationFn: (intent: WriteIntent) => {
       const body = { ...buildConfig(), ...intent };
       return retryWrite((header, query) =>

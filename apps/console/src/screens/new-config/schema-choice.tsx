@@ -1,9 +1,10 @@
 import { anyJsonSchemaId, chooseSchemaName } from '@config-guardian/values';
 import { Anchor, Group, Select } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
-import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
+import { useAction } from '../../api/actions';
 import { delegationQuery } from '../../api/delegation';
 import { projectPermissionsQuery, schemasQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
@@ -29,7 +30,7 @@ function usePermissiveSchema(projectId: string, onChoose: (schemaId: string) => 
   const existing =
     permissiveSchemas.find((schema) => schema.projectId === null) ??
     permissiveSchemas.find((schema) => schema.projectId === baseProjectId);
-  const create = useMutation({
+  const create = useAction({
     mutationFn: async () => {
       const preferredName = isAdmin ? permissiveSchemaName : `${permissiveSchemaName} in ${baseProjectName}`;
       const owner = isAdmin ? null : baseProjectId;

@@ -1,8 +1,8 @@
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { Dialog } from '../../ui/dialog';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
-import { CredentialDialog } from '../../ui/form-dialog';
 import { CreatedCopy, isCopy } from './created-copy';
 import { NewProjectForm } from './new-project-form';
 
@@ -14,11 +14,11 @@ export function CreateProject({ onClose }: { onClose: () => void }) {
     if (created) void navigate({ to: '/projects/$projectId/configs', params: { projectId: created.id } });
   };
   return (
-    <CredentialDialog
-      opened
+    <Dialog
+      size="lg"
       onClose={close}
       title={created ? `API ${isCopy(created) ? 'keys' : 'key'} for the new project` : 'Create project'}
-      isRevealed={Boolean(created)}
+      showsCredential={Boolean(created)}
     >
       {!created ? (
         <NewProjectForm onCreated={setCreated} />
@@ -27,6 +27,6 @@ export function CreateProject({ onClose }: { onClose: () => void }) {
       ) : (
         <ApiKeyReveal apiKey={created.apiKey} onDone={close} />
       )}
-    </CredentialDialog>
+    </Dialog>
   );
 }

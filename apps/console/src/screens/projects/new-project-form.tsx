@@ -1,8 +1,9 @@
 import { Textarea, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { useAction } from '../../api/actions';
 import { api, dataOf } from '../../api/client';
 import { copyableProjectsQuery, setDelegation } from '../../api/delegation';
 import { messageOf } from '../../api/problem';
@@ -38,7 +39,7 @@ export function NewProjectForm({ onCreated }: { onCreated: (project: CreatedProj
   const { data: sources = [], error: sourcesError } = useQuery(copyableProjectsQuery());
   const mustCopy = currentUser?.isAdmin === false;
   const like = chosenSourceId ?? (mustCopy && sources.length === 1 ? sources[0]?.id : undefined);
-  const create = useMutation({
+  const create = useAction({
     mutationFn: () =>
       createProject(
         { name, ...(description && { description }), ...(like && { like }) },

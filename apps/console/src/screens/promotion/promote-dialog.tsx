@@ -1,6 +1,7 @@
-import { Group, Modal, Select, Stack } from '@mantine/core';
+import { Group, Select, Stack } from '@mantine/core';
 import { useState } from 'react';
 import type { ProjectFamily, Project } from '../../ui/project-family';
+import { Dialog } from '../../ui/dialog';
 import { byStage, environmentNameOf } from '../../ui/environment';
 import { PromotionForm } from './promotion-form';
 import { defaultSourceFor } from './promotion-source';
@@ -34,7 +35,7 @@ export function PromoteDialog({ family, configKey, onPromoted, onClose, ...props
   const source = sources.find(({ id }) => id === sourceId) ?? defaultSourceFor(target, family.current, sources);
   const scope = { source, target, configKey, canReadBase: family.parent !== undefined };
   return (
-    <Modal opened onClose={onClose} size="xl" title={`Promote ${configKey ?? ''} to ${target.environment}`}>
+    <Dialog onClose={onClose} size="xl" title={`Promote ${configKey ?? ''} to ${target.environment}`}>
       <Stack>
         <Group grow>
           <Select label="From" {...selectProps(sources)} value={source.id} onChange={setSourceId} />
@@ -48,6 +49,6 @@ export function PromoteDialog({ family, configKey, onPromoted, onClose, ...props
           onClose={onClose}
         />
       </Stack>
-    </Modal>
+    </Dialog>
   );
 }

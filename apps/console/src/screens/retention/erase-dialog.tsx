@@ -1,8 +1,9 @@
-import { Alert, Button, Checkbox, Group, Modal, Stack, Text } from '@mantine/core';
+import { Alert, Button, Checkbox, Group, Stack, Text } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { pluralize } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
+import { Dialog } from '../../ui/dialog';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { queryClient } from '../../api/queries';
@@ -61,7 +62,7 @@ export function EraseDialog({ config, version, onClose }: EraseDialogProps) {
   const preview = useQuery({ ...dryRunQuery(config, [version, ...(includesCopies ? otherVersions : [])]), enabled });
   if (erase.data)
     return (
-      <Modal opened onClose={onClose} size="lg" title={`Erased ${formatVersions(erase.data.versions)} of ${key}`}>
+      <Dialog onClose={onClose} size="lg" title={`Erased ${formatVersions(erase.data.versions)} of ${key}`}>
         <Stack>
           <RemainingCopies erasure={erase.data} configKey={key} />
           <Group justify="flex-end">
@@ -70,10 +71,10 @@ export function EraseDialog({ config, version, onClose }: EraseDialogProps) {
             </Button>
           </Group>
         </Stack>
-      </Modal>
+      </Dialog>
     );
   return (
-    <Modal opened onClose={onClose} size="lg" title={`Erase version ${version} of ${key}?`}>
+    <Dialog onClose={onClose} size="lg" title={`Erase version ${version} of ${key}?`}>
       <Stack>
         <Text>The content is erased permanently. The version keeps its number, author, time and note.</Text>
         {otherVersions.length > 0 && (
@@ -105,7 +106,7 @@ export function EraseDialog({ config, version, onClose }: EraseDialogProps) {
           </ChangeButton>
         </Group>
       </Stack>
-    </Modal>
+    </Dialog>
   );
 }
 

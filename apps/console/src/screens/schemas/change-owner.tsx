@@ -1,7 +1,8 @@
-import { Button, Group, Modal, Stack } from '@mantine/core';
+import { Button, Group, Stack } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { Dialog } from '../../ui/dialog';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../ui/use-change';
 import { JsonText } from '../../json/json-text';
@@ -53,7 +54,7 @@ function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { rea
     },
   );
   return (
-    <Modal opened onClose={onClose} title={`Change the owner of ${name}`}>
+    <Dialog onClose={onClose} title={`Change the owner of ${name}`}>
       <Stack>
         <div>
           <OwnerChoice value={owner} onChange={setOwner} />
@@ -72,6 +73,6 @@ function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { rea
           </Button>
         </Group>
       </Stack>
-    </Modal>
+    </Dialog>
   );
 }

@@ -1,7 +1,8 @@
 import { patchesForReplacement } from '@config-guardian/values';
-import { Alert, Button, Checkbox, Group, Modal, Stack, TextInput } from '@mantine/core';
+import { Alert, Button, Checkbox, Group, Stack, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { Dialog } from '../../ui/dialog';
 import { api, dataOf } from '../../api/client';
 import { PublishItems } from '../drafts/publish-items';
 import { Form } from '../../ui/form';
@@ -63,7 +64,7 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
   const isSubmitted =
     submitted?.find === input.find && submitted.replace === input.replace && submitted.whole === input.whole;
   return (
-    <Modal opened onClose={onClose} size="xl" title="Replace in all projects">
+    <Dialog onClose={onClose} size="xl" title="Replace in all projects">
       <Stack>
         <Form onSubmit={() => setSubmitted(input)}>
           <Group align="flex-end" gap="sm">
@@ -130,6 +131,6 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
           there without an outage.
         </p>
       </Stack>
-    </Modal>
+    </Dialog>
   );
 }

@@ -1,8 +1,9 @@
 import { Button, Stack, Text, Title, Group } from '@mantine/core';
-import { useQueries, useQuery, useMutation } from '@tanstack/react-query';
+import { useQueries, useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import { projectPermissionsQuery, configQuery, queryClient } from '../../api/queries';
+import { useAction } from '../../api/actions';
 import type { Secret } from '../../editing/secret-inputs/secrets';
 import { secretsQuery, useDeleteSecret } from '../../editing/secret-inputs/secrets';
 import { PutSecret } from '../../editing/secret-inputs/put-secret';
@@ -227,7 +228,7 @@ interface RepublishNoticeProps {
 function RepublishNotice({ projectId, configKey: key, secret }: RepublishNoticeProps) {
   const fetchConfig = () => queryClient.fetchQuery({ ...configQuery(projectId, key), staleTime: 0 });
   const note = `Resolve the reference to secret ${secret}.`;
-  const publish = useMutation({
+  const publish = useAction({
     mutationFn: async () => {
       const { version, content } = await fetchConfig();
       return publishText({ projectId, key }, version, { text: content.text, note });

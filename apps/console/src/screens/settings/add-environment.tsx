@@ -1,9 +1,10 @@
 import { isProductionName } from '@config-guardian/values';
 import { Checkbox, Select, Stack, Text, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { projectProtectionQuery } from '../../api/change-requests';
+import { useAction } from '../../api/actions';
 import { api, dataOf } from '../../api/client';
 import { delegationQuery, setDelegation } from '../../api/delegation';
 import { promote } from '../../api/promotions';
@@ -81,7 +82,7 @@ export function AddEnvironment({ parentId, onClose }: { parentId: string; onClos
     shouldDelegate: !source && (delegationChoice ?? baseDelegation?.editorsCreateConfigs ?? false),
     shouldProtect: !isBornProtected && (protectionChoice ?? isProductionName(name)),
   };
-  const create = useMutation({
+  const create = useAction({
     mutationFn: () => createEnvironment(parentId, environment),
     onSuccess: () => {
       for (const queryKey of [['project'], ['me']]) void queryClient.invalidateQueries({ queryKey });

@@ -1,9 +1,10 @@
-import { Button, Group, Modal } from '@mantine/core';
+import { Button, Group } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { formatCount } from '@config-guardian/values';
 import { projectProtectionQuery } from '../../api/change-requests';
+import { Dialog } from '../../ui/dialog';
 import { projectPermissionsQuery } from '../../api/queries';
 import { safeguardsQuery } from '../../api/rollouts';
 import { InstanceCount } from '../../editing/publishing/connected-instances';
@@ -107,9 +108,9 @@ function EnvironmentRow({ project }: { project: Project }) {
           <Group gap="xs" wrap="nowrap">
             <RowButton label="Edit" target={name} onClick={editDialog.open} />
             <DeleteProject project={project} />
-            <Modal opened={isEditing} onClose={editDialog.close} title={`Edit ${name}`}>
+            <Dialog opened={isEditing} onClose={editDialog.close} title={`Edit ${name}`}>
               <ProjectForm project={project} onSaved={editDialog.close} />
-            </Modal>
+            </Dialog>
           </Group>
         )}
       </td>

@@ -1,8 +1,8 @@
 import { Checkbox, Stack } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import type { WaitingLink } from '../../api/overview';
+import { useAction } from '../../api/actions';
 import { messageOf } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { fullNameOf, ProjectName } from '../../ui/environment';
@@ -35,7 +35,7 @@ export function LinkTogether({ links, onClose }: LinkTogetherProps) {
     links.toSorted((a, b) => fullNameOf(a.consumer).localeCompare(fullNameOf(b.consumer))),
   );
   const [selected, setSelected] = useState(links);
-  const linking = useMutation({
+  const linking = useAction({
     mutationFn: linkEach,
     onSuccess: (refusals, attempted) => {
       for (const queryKey of [['projects'], ['project'], ['last changes']])

@@ -1,8 +1,9 @@
 import { Button, Checkbox, Select, Stack, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
-import { useMutation, useQueries, useQuery } from '@tanstack/react-query';
+import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
+import { useAction } from '../../api/actions';
 import { configQuery, currentUserQuery, fetchAllPages, queryClient } from '../../api/queries';
 import { listedNameOf } from '../../ui/environment';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -74,7 +75,7 @@ export function ShareDialog({ projectId, configKey, onClose }: ShareDialogProps)
     }));
   const consumerId = typedId.trim();
   if (consumerId) targets.push({ sourceProjectId: projectId, consumerId, consumerName: consumerId, canLink: false });
-  const share = useMutation({
+  const share = useAction({
     mutationFn: async () => {
       const outcomes: ShareOutcome[] = [];
       for (const target of targets) outcomes.push(await shareAndLink(configKey, target));

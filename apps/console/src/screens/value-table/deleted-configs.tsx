@@ -1,6 +1,7 @@
-import { Modal, Stack } from '@mantine/core';
+import { Stack } from '@mantine/core';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { deletedConfigsQuery } from '../../api/deletion';
+import { Dialog } from '../../ui/dialog';
 import type { ProjectFamily } from '../../ui/project-family';
 import { EnvironmentBadge } from '../../ui/environment';
 import { QueryView } from '../../ui/query-view';
@@ -13,7 +14,7 @@ import { Table } from '../../ui/table';
 
 /** Lists the deleted configs of each environment. Each links to its own screen, where it can be restored. */
 export const DeletedConfigsDialog = ({ family, onClose }: { family: ProjectFamily; onClose: () => void }) => (
-  <Modal opened onClose={onClose} size="lg" title="Deleted configs">
+  <Dialog onClose={onClose} size="lg" title="Deleted configs">
     <Stack>
       {family.accessible.map((project) => (
         <Stack key={project.id} gap="xs" component="section">
@@ -26,7 +27,7 @@ export const DeletedConfigsDialog = ({ family, onClose }: { family: ProjectFamil
         </Stack>
       ))}
     </Stack>
-  </Modal>
+  </Dialog>
 );
 
 function DeletedConfigs({ projectId }: { projectId: string }) {

@@ -1,7 +1,7 @@
 import { lazy, useEffect, useState } from 'react';
-import { Modal } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queryClient } from '../../api/queries';
+import { Dialog } from '../../ui/dialog';
 import { valuesRevisionQuery } from '../../api/values';
 import type { ProjectFamily } from '../../ui/project-family';
 import { PromoteDialog } from '../promotion/promote-dialog';
@@ -79,9 +79,9 @@ function ReviewDraftsDialog({ family, onClose }: { family: ProjectFamily; onClos
   }, [drafts.length, onClose]);
   if (drafts.length === 0) return null;
   return (
-    <Modal opened onClose={onClose} size="xl" title="Review drafts">
+    <Dialog onClose={onClose} size="xl" title="Review drafts">
       <PublishDrafts family={family} drafts={drafts} />
-    </Modal>
+    </Dialog>
   );
 }
 
@@ -105,8 +105,7 @@ function ConfigDiffDialog({ configKey: key, sides, onClose }: ConfigDiffDialogPr
     },
   });
   return (
-    <Modal
-      opened
+    <Dialog
       onClose={onClose}
       size="xl"
       title={<UserText>{`${key}: ${sides.map(environmentNameOf).join(' → ')}`}</UserText>}
@@ -120,6 +119,6 @@ function ConfigDiffDialog({ configKey: key, sides, onClose }: ConfigDiffDialogPr
           )
         }
       </QueryView>
-    </Modal>
+    </Dialog>
   );
 }

@@ -1,11 +1,11 @@
 import { isChatFormat } from '@config-guardian/values';
 import { Button, Group, Stack, Text } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
+import { Dialog } from '../../ui/dialog';
 import { useChange } from '../../ui/use-change';
 import { CopyableText } from '../../ui/copyable-text';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';
-import { CredentialDialog } from '../../ui/form-dialog';
 
 /** Shows the signing secret, which cannot be retrieved later. */
 export const SecretReveal = ({ secret, onDone }: { secret: string | undefined; onDone: () => void }) => (
@@ -39,12 +39,12 @@ export function CreateWebhook({ projectId, onClose }: { projectId: string; onClo
     },
   );
   return (
-    <CredentialDialog
-      opened
+    <Dialog
+      size="lg"
       onClose={onClose}
       title="Add webhook"
 
-      isRevealed={Boolean(create.data)}
+      showsCredential={Boolean(create.data)}
     >
       {create.data ? (
         <SecretReveal secret={create.data.secret} onDone={onClose} />
@@ -57,6 +57,6 @@ export function CreateWebhook({ projectId, onClose }: { projectId: string; onClo
           error={create.error}
         />
       )}
-    </CredentialDialog>
+    </Dialog>
   );
 }

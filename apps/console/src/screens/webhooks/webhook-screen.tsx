@@ -1,9 +1,10 @@
 import { webhookLabel, isChatFormat } from '@config-guardian/values';
-import { Button, Modal } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useParams } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
+import { Dialog } from '../../ui/dialog';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { queryClient, webhookQuery } from '../../api/queries';
@@ -25,7 +26,6 @@ import { describeTriggers } from './event-labels';
 import { WebhookState } from './webhook-state';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';
-import { CredentialDialog } from '../../ui/form-dialog';
 
 export function WebhookScreen() {
   const { projectId, webhookId } = useParams({ from: '/projects/$projectId/webhooks/$webhookId' });
@@ -116,15 +116,16 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
         </DeletionDialog>
       )}
       {isEditing && <EditWebhook webhook={current} onClose={editDialog.close} />}
-      <CredentialDialog
+      <Dialog
+        size="lg"
         opened={rotateSecret.data !== undefined}
         onClose={rotateSecret.reset}
         title="New signing secret"
 
-        isRevealed
+        showsCredential
       >
         <SecretReveal secret={rotateSecret.data?.secret} onDone={rotateSecret.reset} />
-      </CredentialDialog>
+      </Dialog>
     </Screen>
   );
 }
@@ -197,7 +198,7 @@ function EditWebhook({ webhook, onClose }: EditWebhookProps) {
     },
   );
   return (
-    <Modal opened onClose={onClose} title="Edit webhook" size="lg">
+    <Dialog onClose={onClose} title="Edit webhook" size="lg">
       <WebhookForm
         projectId={projectId}
         maskedUrl={maskedUrl}
@@ -213,6 +214,6 @@ function EditWebhook({ webhook, onClose }: EditWebhookProps) {
         isPending={updateWebhook.isPending}
         error={updateWebhook.error}
       />
-    </Modal>
+    </Dialog>
   );
 }

@@ -1,7 +1,7 @@
 import { Button, PasswordInput, Stack, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
-import { useMutation } from '@tanstack/react-query';
 import { login } from '../../api/login';
+import { useAction } from '../../api/actions';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
 
@@ -14,7 +14,7 @@ interface SignInFormProps {
 export function SignInForm({ knownEmail = '', isSecondary = false }: SignInFormProps) {
   const [email, setEmail] = useInputState(knownEmail);
   const [password, setPassword] = useInputState('');
-  const signIn = useMutation({ mutationFn: () => login.signIn(email, password) });
+  const signIn = useAction({ mutationFn: () => login.signIn(email, password) });
   return (
     <Form onSubmit={() => signIn.mutate()}>
       <Stack>

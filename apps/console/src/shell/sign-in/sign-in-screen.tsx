@@ -1,7 +1,7 @@
 import { Alert, Center, Paper, Stack, Text, Title, Button, PasswordInput, TextInput } from '@mantine/core';
 import { useInputState, useDocumentTitle } from '@mantine/hooks';
-import { useMutation } from '@tanstack/react-query';
 import { login } from '../../api/login';
+import { useAction } from '../../api/actions';
 import { useSubject } from '../../api/subject';
 import { hasDrafts } from '../../editing/document/drafts';
 import logoUrl from '../../ui/icon.svg';
@@ -79,7 +79,7 @@ interface LinkAccountProps {
 /** Links an existing password user to their SSO identity, by asking for the password once. */
 function LinkAccount({ email, provider, onCancel }: LinkAccountProps) {
   const [password, setPassword] = useInputState('');
-  const link = useMutation({
+  const link = useAction({
     mutationFn: () => login.link(password),
     onSuccess: (next) => location.assign(ssoUrl(undefined, next)),
   });

@@ -1,7 +1,7 @@
 import { Alert, Group, Text } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
 import { useRouter } from '@tanstack/react-router';
 import { changeRequestQuery } from '../../../api/change-requests';
+import { useAction } from '../../../api/actions';
 import type { ChangeRequest } from '../../../api/change-requests';
 import { hasCode } from '../../../api/problem';
 import { queryClient } from '../../../api/queries';
@@ -24,7 +24,7 @@ const lastFailure = new Subject<(Pick<ChangeRequest, 'id' | 'hash'> & { readonly
 export function useStartRollout() {
   // Component tests render the publish dialogs without a router.
   const router = useRouter({ warn: false });
-  return useMutation({
+  return useAction({
     mutationFn: ({ request, unstaged }: { readonly request: ChangeRequest; readonly unstaged?: boolean }) =>
       startRollout(request, { unstaged }),
     onSuccess: (rollout) => {
