@@ -1872,7 +1872,7 @@ data:
         {
           "id": 38,
           "type": "timeseries",
-          "title": "Event loop lag (p99)",
+          "title": "State, as a share of the memory budget",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -1880,6 +1880,57 @@ data:
           "gridPos": {
             "x": 16,
             "y": 74,
+            "w": 8,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "percentunit",
+              "min": 0,
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "config_guardian_state_bytes{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"} / config_guardian_state_budget_bytes{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}",
+              "legendFormat": "{{instance}}"
+            }
+          ]
+        },
+        {
+          "id": 39,
+          "type": "timeseries",
+          "title": "Event loop lag (p99)",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 0,
+            "y": 82,
             "w": 8,
             "h": 8
           },
@@ -1921,60 +1972,9 @@ data:
           ]
         },
         {
-          "id": 39,
-          "type": "timeseries",
-          "title": "Garbage collection",
-          "datasource": {
-            "type": "prometheus",
-            "uid": "${datasource}"
-          },
-          "gridPos": {
-            "x": 0,
-            "y": 82,
-            "w": 8,
-            "h": 8
-          },
-          "fieldConfig": {
-            "defaults": {
-              "unit": "percentunit",
-              "min": 0,
-              "thresholds": {
-                "mode": "absolute",
-                "steps": [
-                  {
-                    "color": "green",
-                    "value": null
-                  }
-                ]
-              }
-            },
-            "overrides": []
-          },
-          "options": {
-            "legend": {
-              "displayMode": "list",
-              "placement": "bottom"
-            },
-            "tooltip": {
-              "mode": "multi"
-            }
-          },
-          "targets": [
-            {
-              "refId": "A",
-              "datasource": {
-                "type": "prometheus",
-                "uid": "${datasource}"
-              },
-              "expr": "sum by (instance, kind) (rate(nodejs_gc_duration_seconds_sum{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}[$__rate_interval]))",
-              "legendFormat": "{{instance}} {{kind}}"
-            }
-          ]
-        },
-        {
           "id": 40,
           "type": "timeseries",
-          "title": "Open files",
+          "title": "Garbage collection",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -2017,15 +2017,15 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "process_open_fds{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"} / process_max_fds{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}",
-              "legendFormat": "{{instance}}"
+              "expr": "sum by (instance, kind) (rate(nodejs_gc_duration_seconds_sum{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}[$__rate_interval]))",
+              "legendFormat": "{{instance}} {{kind}}"
             }
           ]
         },
         {
           "id": 41,
           "type": "timeseries",
-          "title": "Free disk space",
+          "title": "Open files",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -2033,6 +2033,57 @@ data:
           "gridPos": {
             "x": 16,
             "y": 82,
+            "w": 8,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "percentunit",
+              "min": 0,
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "process_open_fds{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"} / process_max_fds{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}",
+              "legendFormat": "{{instance}}"
+            }
+          ]
+        },
+        {
+          "id": 42,
+          "type": "timeseries",
+          "title": "Free disk space",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 0,
+            "y": 90,
             "w": 8,
             "h": 8
           },
@@ -2083,7 +2134,7 @@ data:
           ]
         },
         {
-          "id": 42,
+          "id": 43,
           "type": "timeseries",
           "title": "Entries not yet durable in PostgreSQL",
           "datasource": {
@@ -2091,7 +2142,7 @@ data:
             "uid": "${datasource}"
           },
           "gridPos": {
-            "x": 0,
+            "x": 8,
             "y": 90,
             "w": 8,
             "h": 8

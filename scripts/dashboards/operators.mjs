@@ -149,6 +149,10 @@ export const operators = {
       panels: [
         graph('CPU', 'percentunit', { expr: rate(processMetric('process_cpu_seconds_total')), legend: '{{instance}}' }),
         graph('Memory', 'bytes', { expr: processMetric('process_resident_memory_bytes'), legend: '{{instance}}' }),
+        graph('State, as a share of the memory budget', 'percentunit', {
+          expr: `${series('state_bytes')} / ${series('state_budget_bytes')}`,
+          legend: '{{instance}}',
+        }),
         graph('Event loop lag (p99)', 's', {
           expr: processMetric('nodejs_eventloop_lag_p99_seconds'),
           legend: '{{instance}}',

@@ -15,8 +15,8 @@ export interface Sample {
 
 export interface StackOptions {
   readonly directory: string;
-  /** The CA of the nodes' HTTPS certificates. */
-  readonly ca: string;
+  /** The CA of the nodes' HTTPS certificates, unless they serve plain HTTP. */
+  readonly ca?: string;
   /** The URLs of each cluster's nodes, by its `service` label. */
   readonly clusters: Readonly<Record<string, readonly string[]>>;
 }
@@ -26,7 +26,7 @@ interface PrometheusConfiguration {
 }
 
 /** A real Prometheus with the configuration of docs/operate/monitoring.md, and the Alertmanager that it notifies. */
-export class MonitoringStack {
+export class MonitoringStack implements AsyncDisposable {
   private constructor(
     private readonly prometheusUrl: string,
     private readonly alertmanagerUrl: string,
@@ -38,7 +38,7 @@ export class MonitoringStack {
     const prometheusAddress = `127.0.0.1:${await freePort()}`;
     const alertmanagerAddress = `127.0.0.1:${await freePort()}`;
     mkdirSync(directory);
-    writeFileSync(join(directory, 'api-ca.crt'), options.ca);
+    if (options.ca !== undefined) writeFileSync(join(directory, 'api-ca.crt'), options.ca);
     writeFileSync(join(directory, 'prometheus.yml'), adaptDocumentedConfiguration(options, alertmanagerAddress));
     const run = (program: string, ...args: readonly string[]): ChildProcess =>
       spawn(program, args, { cwd: directory, stdio: 'ignore' });
@@ -67,7 +67,7 @@ export class MonitoringStack {
     return stack;
   }
 
-  async stop(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     for (const child of this.children) if (child.kill()) await once(child, 'exit');
   }
 
@@ -85,6 +85,11 @@ export class MonitoringStack {
     return result.map(({ metric, value }) => ({ labels: metric, value: Number(value[1]) }));
   }
 
+  /** Waits until the expression returns a series. */
+  async waitFor(expression: string): Promise<void> {
+    await eventually(`Prometheus returns ${expression}`, async () => (await this.query(expression)).length > 0);
+  }
+
   /** Returns the labels of the alerts that have reached Alertmanager and are not resolved. */
   async listDeliveredAlerts(): Promise<readonly Sample['labels'][]> {
     const response = await fetch(`${this.alertmanagerUrl}/api/v2/alerts`);
@@ -92,8 +97,8 @@ export class MonitoringStack {
   }
 }
 
-/** Changes only the addresses, labels, paths and intervals. */
-function adaptDocumentedConfiguration({ directory, clusters }: StackOptions, alertmanagerAddress: string): string {
+/** Changes only the addresses, labels, paths and intervals, and omits TLS for plain HTTP as the page says. */
+function adaptDocumentedConfiguration({ directory, ca, clusters }: StackOptions, alertmanagerAddress: string): string {
   const page = readFileSync(join(root, 'docs', 'operate', 'monitoring.md'), 'utf8');
   const [, documented = ''] = /```yaml\n([^]*?)```/.exec(page) ?? [];
   const configuration = parse(
@@ -111,6 +116,7 @@ function adaptDocumentedConfiguration({ directory, clusters }: StackOptions, ale
     global: { evaluation_interval: '1s' },
     scrape_configs: configuration.scrape_configs.map((job) => ({
       ...job,
+      ...(ca === undefined && { scheme: undefined, tls_config: undefined }),
       scrape_interval: '2s',
       static_configs: targetGroups,
     })),

@@ -126,7 +126,7 @@ describeUnless(skipReason, 'the documented Prometheus configuration, with nodes 
 
   afterAll(async () => {
     await Promise.all([...nodes, joiningNode, restoredNode].map((node) => node.stop()));
-    await stack.stop();
+    await stack[Symbol.asyncDispose]();
     setDefaultCACertificates(trustedCertificates);
     rmSync(directory, { recursive: true, force: true });
   });
@@ -147,7 +147,7 @@ describeUnless(skipReason, 'the documented Prometheus configuration, with nodes 
       await put({ expectedVersion: version, content: { port: 'none' } }).expect(422);
     };
     await withTraffic(readAndWrite, async () => {
-      for (const expr of queries) await eventually(expr, async () => (await stack.query(expr)).length > 0);
+      for (const expr of queries) await stack.waitFor(expr);
     });
     const { groups } = await stack.get<{ groups: readonly { rules: readonly { health: string }[] }[] }>('rules');
     expect(groups.flatMap((group) => group.rules).map(({ health }) => health)).toEqual(rules.map(() => 'ok'));
@@ -171,7 +171,7 @@ describeUnless(skipReason, 'the documented Prometheus configuration, with nodes 
   it('shows no lag for a joining node that has no snapshot yet', async () => {
     joiningNode.launch();
     const joiningIndex = `config_guardian_raft_applied_index{instance="${new URL(joiningNode.url).host}"}`;
-    await eventually('the joining node is scraped', async () => (await stack.query(joiningIndex)).length > 0);
+    await stack.waitFor(joiningIndex);
     const lags = await readPanel('Apply lag (entries)');
     expect(Math.max(...lags)).toBeLessThan(1_000);
   });
@@ -186,9 +186,7 @@ describeUnless(skipReason, 'the documented Prometheus configuration, with nodes 
       });
     const reportRate =
       'rate(config_guardian_http_request_duration_seconds_count{route="/v1/watch/applied",status="204"}[1m]) > 0';
-    await withTraffic(report, async () => {
-      await eventually('Prometheus has seen reports', async () => (await stack.query(reportRate)).length > 0);
-    });
+    await withTraffic(report, () => stack.waitFor(reportRate));
     expect(await readPanel('Writes', 'restored')).toEqual([]);
     expect(await readPanel('Write latency', 'restored')).toEqual([]);
     for (const { expr } of rules.filter(({ record }) => record?.includes('write_slow')))

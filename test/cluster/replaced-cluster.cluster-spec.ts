@@ -10,11 +10,11 @@ import { eventually } from '../support/common/eventually';
 import { OperatorCommand } from '../support/node/operator-command';
 import type { CommandExit } from '../support/node/operator-command';
 import { itUnless, withoutTools } from '../support/runner/skip-reasons';
+import { MonitoringStack } from '../alert-rules/monitoring-stack';
 import { restoreBackup, takeBackup } from './clients/backups';
 import { replyText, send } from './clients/request';
 import { createProject } from './clients/workload';
 import { findShellBlock, substitute } from './install-guide/shell-blocks';
-import { AlertWatcher } from './processes/alert-watcher';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
@@ -107,65 +107,71 @@ async function expectServesNothing(cluster: ClusterOfProcesses, node: ClusterNod
 describe('old nodes that return', () => {
   const variablesOf = (id: string) => ({ READ_WORKERS: id === 'node-3' ? '1' : '0' });
 
-  itUnless(withoutTools('prometheus'), 'stop when they reach the recovered cluster, until the stop is lifted', () =>
-    withCluster({ size: 3, variables, variablesOf }, async (cluster) => {
-      const [survivor, second, third] = cluster.nodes as ThreeNodes;
-      const lost = [second, third];
-      const { apiKey, path } = await storeOldPassword(cluster);
-      await using prometheus = await AlertWatcher.start(cluster);
-      await prometheus.waitFor(`count(config_guardian_cluster_info) == 3 unless on () ${twoClustersAlert}`);
-      expect(await checkStatus(cluster.nodes)).toMatchObject({ code: 0 });
-      await Promise.all(lost.map((node) => node.kill()));
-      await recover(survivor);
-      await cluster.admin.do('PUT', path, { content: { login: 'new' }, expectedVersion: 1 });
+  itUnless(
+    withoutTools('prometheus', 'prometheus-alertmanager'),
+    'stop when they reach the recovered cluster, until the stop is lifted',
+    () =>
+      withCluster({ size: 3, variables, variablesOf }, async (cluster) => {
+        const [survivor, second, third] = cluster.nodes as ThreeNodes;
+        const lost = [second, third];
+        const { apiKey, path } = await storeOldPassword(cluster);
+        await using prometheus = await MonitoringStack.start({
+          directory: join(cluster.directory, 'monitoring'),
+          clusters: { 'config-guardian': cluster.nodes.map(({ url }) => url) },
+        });
+        await prometheus.waitFor(`count(config_guardian_cluster_info) == 3 unless on () ${twoClustersAlert}`);
+        expect(await checkStatus(cluster.nodes)).toMatchObject({ code: 0 });
+        await Promise.all(lost.map((node) => node.kill()));
+        await recover(survivor);
+        await cluster.admin.do('PUT', path, { content: { login: 'new' }, expectedVersion: 1 });
 
-      // Until they reach the new cluster, only the status and the alert can reveal them.
-      cluster.links.partition([survivor.id]);
-      await Promise.all(lost.map((node) => node.start()));
-      expect(await checkStatus(cluster.nodes)).toMatchObject({ code: 1, out: like(/2 different clusters/) });
-      await prometheus.waitFor(twoClustersAlert);
-      await eventually('a read worker serves', async () => {
-        expect(await get(third, '/v1/read/db?consistency=local', apiKey)).toContain('"old"');
-        return (await countWorkerReads([third])) > 0;
-      });
-      const service = await connectToOldCluster([second.url, survivor.url], apiKey);
-      try {
-        const headers = { 'x-api-key': apiKey };
-        const stream = (await fetch(`${third.url}/v1/watch`, { headers })).text();
-        const index = (await fetch(`${third.url}/v1/read/db`, { headers })).headers.get('x-config-index');
-        const longPoll = get(third, `/v1/read/db?waitIndex=${index}&wait=5m`, apiKey);
+        // Until they reach the new cluster, only the status and the alert can reveal them.
+        cluster.links.partition([survivor.id]);
+        await Promise.all(lost.map((node) => node.start()));
+        expect(await checkStatus(cluster.nodes)).toMatchObject({ code: 1, out: like(/2 different clusters/) });
+        await prometheus.waitFor(twoClustersAlert);
+        await eventually('a read worker serves', async () => {
+          expect(await get(third, '/v1/read/db?consistency=local', apiKey)).toContain('"old"');
+          return (await countWorkerReads([third])) > 0;
+        });
+        const service = await connectToOldCluster([second.url, survivor.url], apiKey);
+        try {
+          const headers = { 'x-api-key': apiKey };
+          const stream = (await fetch(`${third.url}/v1/watch`, { headers })).text();
+          const index = (await fetch(`${third.url}/v1/read/db`, { headers })).headers.get('x-config-index');
+          const longPoll = get(third, `/v1/read/db?waitIndex=${index}&wait=5m`, apiKey);
 
-        // The third node reaches only the second one.
-        cluster.links.link(second.id, survivor.id).heal();
+          // The third node reaches only the second one.
+          cluster.links.link(second.id, survivor.id).heal();
+          await Promise.all(lost.map(untilStopped));
+          // This resolves only once the node has ended the stream.
+          expect(await stream).toContain(': watching');
+          expect(await longPoll).toMatch(stopReason);
+          await eventually('the service has the new value', () => service.get('db').login === 'new');
+        } finally {
+          await service.close();
+        }
+        for (const node of lost) await expectServesNothing(cluster, node, apiKey);
+        expect(await survivor.isReady()).toBe(true);
+
+        await Promise.all(lost.map((node) => node.kill()));
+        await prometheus.waitFor(`absent(${twoClustersAlert})`);
+        cluster.links.partition([survivor.id]);
+        await Promise.all(lost.map((node) => node.spawn()));
         await Promise.all(lost.map(untilStopped));
-        // This resolves only once the node has ended the stream.
-        expect(await stream).toContain(': watching');
-        expect(await longPoll).toMatch(stopReason);
-        await eventually('the service has the new value', () => service.get('db').login === 'new');
-      } finally {
-        await service.close();
-      }
-      for (const node of lost) await expectServesNothing(cluster, node, apiKey);
-      expect(await survivor.isReady()).toBe(true);
+        for (const node of lost) await expectServesNothing(cluster, node, apiKey);
+        await prometheus.waitFor(twoClustersAlert);
+        expect(await checkStatus(cluster.nodes)).toMatchObject({ code: 1, out: like(stopReason) });
 
-      await Promise.all(lost.map((node) => node.kill()));
-      await prometheus.waitFor(`absent(${twoClustersAlert})`);
-      cluster.links.partition([survivor.id]);
-      await Promise.all(lost.map((node) => node.spawn()));
-      await Promise.all(lost.map(untilStopped));
-      for (const node of lost) await expectServesNothing(cluster, node, apiKey);
-      await prometheus.waitFor(twoClustersAlert);
-      expect(await checkStatus(cluster.nodes)).toMatchObject({ code: 1, out: like(stopReason) });
-
-      await Promise.all(cluster.nodes.map((node) => node.stop()));
-      expect(lost.map(({ exitCode }) => exitCode)).toEqual([0, 0]);
-      expect(await run(second, 'recover', '--yes')).toMatchObject({ code: 1, output: like(/already replaced/) });
-      const liftStop = findShellBlock('docs/runbook.md', 'replaced.json');
-      for (const { dataDir } of lost)
-        execFileSync('sh', ['-ec', substitute(liftStop, { '/var/lib/config-guardian': dataDir })]);
-      await Promise.all(lost.map((node) => node.start()));
-      expect(await get(second, '/v1/read/db', apiKey)).toContain('"old"');
-    }),
+        await Promise.all(cluster.nodes.map((node) => node.stop()));
+        expect(lost.map(({ exitCode }) => exitCode)).toEqual([0, 0]);
+        expect(await run(second, 'recover', '--yes')).toMatchObject({ code: 1, output: like(/already replaced/) });
+        const liftStop = findShellBlock('docs/runbook.md', 'replaced.json');
+        for (const { dataDir } of lost)
+          execFileSync('sh', ['-ec', substitute(liftStop, { '/var/lib/config-guardian': dataDir })]);
+        await Promise.all(lost.map((node) => node.start()));
+        expect(await get(second, '/v1/read/db', apiKey)).toContain('"old"');
+      }),
   );
 
   it('never serve if a node that joined later has an old address, also after a second recovery', () =>
