@@ -1,4 +1,6 @@
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { constants, createBrotliCompress } from 'node:zlib';
 import { RawClient } from '../support/limits/raw-client';
 import { mebibyte } from '../support/limits/small-heap-node';
 import { NodeProcess } from '../support/node/node-process';
@@ -38,11 +40,13 @@ function* generateFile(count: number, content: string): Generator<Buffer> {
 
 /** Returns the status, or the code of a problem. */
 async function importConfigs(count: number, content: string, query = ''): Promise<number | string> {
+  // An upload must arrive within 30 s, which a busy machine manages only if it is compressed.
+  const compressor = createBrotliCompress({ params: { [constants.BROTLI_PARAM_QUALITY]: 2 } });
+  const body = await buffer(Readable.from(generateFile(count, content)).pipe(compressor));
   const response = await fetch(`${node.url}/v1/projects/${project.id}/import${query}`, {
     method: 'POST',
-    headers: { authorization: `Bearer ${accessToken}`, 'content-type': 'application/json' },
-    body: Readable.from(generateFile(count, content)),
-    duplex: 'half',
+    headers: { authorization: `Bearer ${accessToken}`, 'content-type': 'application/json', 'content-encoding': 'br' },
+    body,
   });
   const { code } = (await response.json()) as { readonly code?: string };
   return code ?? response.status;
