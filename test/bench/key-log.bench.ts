@@ -13,7 +13,7 @@ import { median, printTable } from './load-run';
  * Compares the CPU time of reads with and without the log of API keys and addresses. Both sides run in the same
  * processes, in alternating rounds. A node is limited by its CPU time, so the ratio is that of the read rates.
  *
- * npm run bench -- key-log            ROUNDS=40
+ * npm run bench -- key-log [PART OF A CASE'S NAME]            ROUNDS=40
  */
 const rounds = Number(process.env['ROUNDS'] ?? 40);
 const readsPerRound = 2_500;
@@ -116,7 +116,7 @@ async function runCase({ name, addressCount, variables }: Case): Promise<readonl
 
 async function main(): Promise<void> {
   const rows = [];
-  for (const benchCase of cases) {
+  for (const benchCase of cases.filter(({ name }) => name.includes(process.argv[2] ?? ''))) {
     const row = await runCase(benchCase);
     process.stderr.write(`${row.join(' | ')}\n`);
     rows.push(row);

@@ -52,6 +52,7 @@ it('limits the lines for 100,000 addresses, and reports what it omitted even if 
   const { lines, use, flood, warnings } = aLog();
   flood(orders, 100_000);
   use(orders, '10.0.0.0');
+  use(orders, '10.0.0.0:50123');
   use(orders, '192.0.2.1', 5);
   expect(lines).toHaveLength(maxAddressesPerKey + 1);
   const summary = { ...orders, loggedAddresses: maxAddressesPerKey };

@@ -47,9 +47,12 @@ export class ApiKeyLog implements OnModuleDestroy {
     const hourOfKey = this.#keys.get(key) ?? this.#add(key);
     const { addresses } = hourOfKey;
     if (addresses.has(clientAddress)) return;
+    const hasRoom = this.#hasRoomAfter(addresses.size);
+    // A flood skips the parsing. Only a text with a colon can be another spelling of a logged address.
+    if (!hasRoom && !clientAddress.includes(':')) return this.#omit(key, hourOfKey, requestCount);
     const address = plainAddressOf(clientAddress) ?? 'unknown';
     if (address !== clientAddress && addresses.has(address)) return;
-    if (!this.#hasRoomAfter(addresses.size)) return this.#omit(key, hourOfKey, requestCount);
+    if (!hasRoom) return this.#omit(key, hourOfKey, requestCount);
     // A substring keeps its whole header in memory, and a copy does not.
     addresses.add(Buffer.from(address).toString());
     this.#addressCount += 1;
