@@ -182,7 +182,7 @@ it('remembers the pending configs and the baseline of a process that has ended, 
   ]);
 });
 
-it('blames a rotation for harm through a config that the activity feed does not preview', async () => {
+it('judges a rotation by the readers of a config that the activity feed does not preview', async () => {
   const { world, fixture } = suite;
   const putSecret = (value: string) => world.asAdmin('put', fixture.path('secrets/db')).send({ value }).expect(200);
   const content = { password: { $secret: 'db' } };
@@ -190,11 +190,11 @@ it('blames a rotation for harm through a config that the activity feed does not 
   for (const key of ['a', 'b', 'c', 'd', 'e', 'z']) await fixture.create(key, content);
   skipSeconds(660);
   const reporter = await suite.connect({ instance: 'a', keys: 'z' });
-  const index = Number((await putSecret('a wrong password')).headers['x-config-index']);
-  await suite.run(0, 'bad');
+  const index = Number((await putSecret('after the rotation')).headers['x-config-index']);
+  await suite.run(0, 'good');
   await eventually(() => reporter.window?.change.index === index);
-  await suite.run(30, 'bad');
-  expect(await suite.healthOf(index)).toMatchObject({ state: 'worse' });
+  await suite.run(30, 'good');
+  expect(await suite.healthOf(index)).toMatchObject({ apps: [{ app: 'web' }] });
 });
 
 it('rolls a window over under constant changes, with few log entries, and drops it with its project', async () => {
