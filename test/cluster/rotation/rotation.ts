@@ -9,7 +9,7 @@ import type { RetryingReader } from '../clients/retrying-reader';
 import type { RetryingWriter } from '../clients/retrying-writer';
 import type { PasswordPostgres } from '../processes/password-postgres';
 
-const guide = readFileSync('docs/security/rotation.md', 'utf8').replaceAll(/^```[^]*?^```$/gm, '');
+const guide = readFileSync('docs/security/rotation.md', 'utf8').replaceAll(/^ *```[^]*?^ *```$/gm, '');
 
 export const aSecret = (): string => randomBytes(24).toString('base64url');
 
