@@ -24,6 +24,8 @@ const scales = [1, 10] as const;
 const maxGrowth = { linear: 12, constant: 3 } as const;
 /** Less than ten, because results also have parts of a fixed size. */
 const minResultGrowth = 5;
+/** The start-up of `cg` varies by about this share, so a shorter time cannot be told from it, and is rounded up. */
+const startUpVariation = 0.2;
 /** Further rounds run while a case is fast, or over its limit, which one slow moment of the machine can cause. */
 const rounds = { min: 2, max: 9, budgetMs: 1_000 } as const;
 
@@ -49,7 +51,8 @@ async function measure(
 ): Promise<Pair<Measurement>> {
   const measureFastest = async (company: Company, previous?: Measurement): Promise<Measurement> => {
     const { ms, ...result } = await measureOnce(growthCase, company);
-    return { ...result, ms: Math.min(ms - overheadMs, previous?.ms ?? Infinity) };
+    const netMs = Math.max(ms - overheadMs, overheadMs * startUpVariation);
+    return { ...result, ms: Math.min(netMs, previous?.ms ?? Infinity) };
   };
   const startedAt = performance.now();
   let [small, large] = [await measureFastest(companies[0]), await measureFastest(companies[1])];
