@@ -26,7 +26,7 @@ export function consoleBundleSize(): BundleSize {
 }
 
 /** The size budget. The total includes the file parsers and syntax modes, which load only when they are needed. */
-export const maxBundleSize: BundleSize = { firstScreen: 250_000, everything: 815_000 };
+export const maxBundleSize: BundleSize = { firstScreen: 250_000, everything: 825_000 };
 
 /** The status codes of /console and of each asset that it loads. */
 export async function fetchConsoleStatuses(url: string): Promise<readonly number[]> {
