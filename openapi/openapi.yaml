@@ -13085,7 +13085,7 @@ components:
         unreachableNodes:
           example:
             - node-3
-          description: Nodes that could not be queried for their instances. If any are listed, `instances` may be too low.
+          description: Nodes that are unreachable or have just started. If any are listed, `instances` may be too low.
           type: array
           items:
             type: string
@@ -16584,7 +16584,7 @@ components:
           description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
         isRollback:
           type: boolean
-          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery. It skips required stages only for the items of a `lastGood` restoration.
+          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery, and they may use up to twice the memory budget. It skips required stages only for the items of a `lastGood` restoration.
         publishOnApproval:
           type: boolean
           description: Publishes the change request, or starts its rollout, as soon as it has its approvals, or immediately if it needs none. Has no effect together with `publishAt`. A temporary change that needs no approval is published immediately unless this is false.
@@ -17232,7 +17232,7 @@ components:
           description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
         isRollback:
           type: boolean
-          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery. It skips required stages only for the items of a `lastGood` restoration.
+          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery, and they may use up to twice the memory budget. It skips required stages only for the items of a `lastGood` restoration.
         publishOnApproval:
           type: boolean
           description: Publishes the change request, or starts its rollout, as soon as it has its approvals, or immediately if it needs none. Has no effect together with `publishAt`. A temporary change that needs no approval is published immediately unless this is false.
@@ -18301,7 +18301,7 @@ components:
           description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
         isRollback:
           type: boolean
-          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery. It skips required stages only for the items of a `lastGood` restoration.
+          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery, and they may use up to twice the memory budget. It skips required stages only for the items of a `lastGood` restoration.
         asRequest:
           description: "With `dryRun`: return the `warnings` of a change request with these fields, not of a direct write."
           allOf:

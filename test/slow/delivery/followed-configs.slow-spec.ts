@@ -107,6 +107,16 @@ it('only reports the risk of an undo or an emergency change', async () => {
   await world.asAdmin('delete', pathOf('/configs/web?emergency=Outage')).expect(204);
 });
 
+it.each([{ emergency: 'Outage' }, { isRollback: true }])(
+  'does not ask instances about the recovery %j',
+  async (fields) => {
+    await startService();
+    const { body } = await post('/v1/changesets', { ...deletionOf('web'), ...fields }).expect(201);
+    // The instance would have answered that it has not read the config.
+    expect(body.warnings).toMatchObject([{ message: expect.stringContaining('which may read it') }]);
+  },
+);
+
 it('reports a version conflict before the risk', async () => {
   await startService({ keys: ['web'] });
   expectProblem(await world.asAdmin('delete', pathOf('/configs/web?expectedVersion=7')), 409, 'version-conflict');

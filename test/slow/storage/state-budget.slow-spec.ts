@@ -83,6 +83,50 @@ it('refuses what grows a state that is over its budget, and nothing else', async
   await create('another', 1).expect(201);
 });
 
+it('lets a stated rollback use twice the budget, and a verified undo more', async () => {
+  const restore = (keys: readonly string[], fields = {}, path = '/v1/changesets'): Test => {
+    const item = { projectId: project.id, operation: 'create', schemaId: schema.id, content: textOf(1) };
+    return post(path, { title: 'Restore', items: keys.map((key) => ({ ...item, key })), isRollback: true, ...fields });
+  };
+  await create('deleted', textOf(1)).expect(201);
+  const deletion = { title: 'Delete', items: [{ projectId: project.id, key: 'deleted', operation: 'delete' }] };
+  const { body: deleted } = await post('/v1/changesets', deletion).expect(201);
+  for (const prefix of ['a', 'b', 'c']) await restore(keysOf(4, prefix)).expect(201);
+  await restore(keysOf(4), { dryRun: true }).expect(200);
+  await restore(keysOf(4)).expect(201);
+
+  await expectRefused(restore(['more']));
+  await expectRefused(restore(['more'], { dryRun: true }));
+  await expectRefused(restore(['more'], {}, '/v1/requests'));
+  await post(`/v1/changesets/${deleted.id}/revert`, { dryRun: true }).expect(200);
+  await post(`/v1/changesets/${deleted.id}/revert`).expect(201);
+});
+
+it('previews and restores deleted configs with cg in a state that is over its budget', async () => {
+  const shell = CommandLine.in(world, project);
+  try {
+    for (const key of ['web', 'mail'])
+      await create(key, { password: 'Tr0ub4dor&3-horse' }).query('accept=plain-password').expect(201);
+    await importLarge(keysOf(8)).expect(200);
+    const items = [
+      { projectId: project.id, key: 'excess', operation: 'create', schemaId: schema.id, content: textOf(1) },
+    ];
+    await post('/v1/changesets', { title: 'Restore', items, isRollback: true }).expect(201);
+    const beforeDeletions = new Date(world.app.get(ConsensusService).now).toISOString();
+    for (const key of ['web', 'mail']) await world.asAdmin('delete', pathOf(`configs/${key}`)).expect(204);
+
+    const preview = await shell.cg('rollback', '--as-of', beforeDeletions);
+    expect(preview.err).toContain('[plain-password]');
+    expect(await shell.cg('restore', 'web')).toMatchObject({
+      code: 0,
+      err: expect.stringContaining('[plain-password]'),
+    });
+    await world.asAdmin('get', pathOf('configs/web')).expect(200);
+  } finally {
+    shell.remove();
+  }
+});
+
 it('lets only as many concurrent writes pass as fit together', async () => {
   await importLarge(keysOf(6)).expect(200);
   const responses = await Promise.all(keysOf(6, 'more').map((key) => create(key, textOf(1))));

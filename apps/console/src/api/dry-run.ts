@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ChangeItem } from './change-requests';
 import { api, dataOf } from './client';
 import type { ApiSchemas } from './client';
+import { sendRollback } from './send-rollback';
 
 type Changeset = Pick<ApiSchemas['CreateChangesetDto'], 'items' | 'reverts' | 'isRollback'>;
 
@@ -23,7 +24,8 @@ export async function fetchDryRun(changesets: readonly Changeset[], signal?: Abo
   const results: ApiSchemas['ChangesetDryRunDto'][] = [];
   for (const changeset of changesets) {
     const body = { title: 'Preview', ...changeset, dryRun: true };
-    results.push((await dataOf(api.POST('/v1/changesets', { body, signal }))) as ApiSchemas['ChangesetDryRunDto']);
+    const result = await sendRollback(body, (sent) => dataOf(api.POST('/v1/changesets', { body: sent, signal })));
+    results.push(result as ApiSchemas['ChangesetDryRunDto']);
   }
   return {
     previews: results.flatMap(({ items }) => items),
@@ -47,3 +49,6 @@ export function useChangesetsDryRun(changesets: readonly Changeset[]): DryRun {
 }
 
 export const useDryRun = (items: readonly ChangeItem[] = []): DryRun => useChangesetsDryRun([{ items: [...items] }]);
+
+export const useRollbackDryRun = (items: readonly ChangeItem[] = []): DryRun =>
+  useChangesetsDryRun([{ items: [...items], isRollback: true }]);

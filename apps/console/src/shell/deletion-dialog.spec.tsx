@@ -31,7 +31,7 @@ describe('DeletionDialog', () => {
     const button = await screen.findByRole('button', { name: 'Delete' });
     const { textContent } = screen.getByRole('dialog');
     expect(textContent).toMatch(
-      /shop\/production, 2 instances.*shop\/base, no connected instances.*node-3 did not respond.*plain HTTP.*3 configs in this project/,
+      /shop\/production, 2 instances.*shop\/base, no connected instances.*unreachable or have just started: node-3.*plain HTTP.*3 configs in this project/,
     );
     expect(textContent).toContain('This cannot be undone.');
     await user.click(button);

@@ -46,8 +46,6 @@ interface ProposalOptions {
   readonly findings?: readonly Finding[];
   /** The items restore an earlier state, so the server only reports their risks. */
   readonly isRollback?: true;
-  /** The items are last good values, for which the dry run needs `isRollback`. Nodes of 0.9.0 reject it. */
-  readonly isLastGood?: true;
   /** The change that the proposal undoes. */
   readonly reverts?: number | undefined;
   /** The change may affect more than the user expects, so it requires `--yes`. */
@@ -164,7 +162,7 @@ export async function applyProposal(
 async function findRisks(
   context: ProposalContext,
   options: ChangeOptions,
-  { findings = [], isRollback, isLastGood, isReplacement, reverts }: ProposalOptions,
+  { findings = [], isRollback, isReplacement, reverts }: ProposalOptions,
   batches: readonly Proposal[],
 ): Promise<readonly Finding[]> {
   const found = [...findings];
@@ -173,7 +171,7 @@ async function findRisks(
     const updates = validItemsOf(batch);
     const patches = isReplacement && opensChangeRequest(options) ? toPatchItems(updates, batch) : undefined;
     const items = updates.map((item, position) => patches?.[position] ?? item);
-    found.push(...(await previewWrite(context, { items, reverts, isRollback: isLastGood }, options)).warnings);
+    found.push(...(await previewWrite(context, { items, reverts, isRollback }, options)).warnings);
   }
   return found;
 }

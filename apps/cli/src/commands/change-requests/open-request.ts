@@ -135,9 +135,10 @@ export async function applyOneOrOpenRequest<Result extends object>(
 ): Promise<Result | undefined> {
   const config = { projectId: item.projectId, key: item.key };
   const sentItem = opensChangeRequest(options) ? (patch ?? item) : item;
-  const preview = await previewWrite(context, { items: [previewedItem ?? sentItem] }, options);
+  const { isRollback } = summary;
+  const preview = await previewWrite(context, { items: [previewedItem ?? sentItem], isRollback }, options);
   warnAboutAffectedRequests(context, preview.items);
-  if (summary.isRollback) await context.risks.report(findRestoredTemporaryValues(context, preview.items, options));
+  if (isRollback) await context.risks.report(findRestoredTemporaryValues(context, preview.items, options));
   await context.risks.review(withAdvice(preview.warnings, advice));
   const buildDraft = () => ({ ...summary, items: [item], patches: [patch] });
   const schedules =

@@ -35,7 +35,6 @@ export async function restoreLastGood(context: Context, options: ChangeOptions):
     proposal,
     proposeRest: propose,
     isRollback: true,
-    isLastGood: true,
     needsConfirmation: true,
     emptyMessage: isComplete
       ? 'The configs have their last good values already. The recovery is not confirmed yet.'

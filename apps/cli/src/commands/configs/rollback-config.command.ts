@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { formatCount, isSameJsonValue } from '@config-guardian/values';
+import { formatCount, isSameJsonValue, shorten } from '@config-guardian/values';
 import { applyProposal } from '../activity/proposal';
 import type { Proposal } from '../activity/proposal';
 import type { ApiSchemas } from '../../api/api-schemas';
@@ -107,13 +107,14 @@ export function rollbackCommand(): Command {
         if (current && requestedVersion === undefined) await requireNoLaterRotation(context, project, current);
         if (!current) {
           const { version, content, schemaId } = await findVersionToRestore(context, project, key, requestedVersion);
-          const path = `/v1/projects/${project.id}/configs`;
           const item = { ...config, operation: 'create', schemaId, content } as const;
-          const change = { title: `Restore ${key}`, note, item, isRollback: true } as const;
-          const created = await applyOneOrOpenRequest(context, options, change, (query) =>
-            api.change<StoredConfig>('POST', path, { key, schemaId, content, note, emergency }, query),
+          const summary = { title: shorten(`Restore ${key}`, 200), note, isRollback: true } as const;
+          // Only a changeset can state that a new config is a rollback, which may exceed the memory budget.
+          const changeset = await applyOneOrOpenRequest(context, options, { ...summary, item }, (query) =>
+            api.change<object>('POST', '/v1/changesets', { ...summary, items: [item], emergency }, query),
           );
-          if (!created) return;
+          if (!changeset) return;
+          const created = await api.get<StoredConfig>(configUrlPath(project, key));
           out.object(created, `Restored ${key} from version ${version}. It is now at version ${created.version}.`);
           return remindToPromote({ api, out }, project, [key]);
         }

@@ -258,6 +258,7 @@ async function applyInParts(
     return out.message(`${describeDryRun(plan)}, in ${parts.length} parts.`);
   }
   const pendingRequests = await listPendingIfPossible(context, comparison.project.id);
+  context.risks.settleDeletions();
   const changesets = await sendParts(out, parts, async (part) => {
     recordSent(comparison, part.steps);
     const changeset = await context.risks.send((query) => send(part, { emergency: options.emergency }, query));

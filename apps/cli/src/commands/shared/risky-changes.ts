@@ -107,6 +107,7 @@ export class Risks {
   /** A dry run shows its diff before it fails. */
   readonly #refusedInDryRun = new Set<string>();
   readonly #isStrict: boolean;
+  #hasFailedCheck = false;
 
   constructor(
     private readonly options: RiskOptions,
@@ -127,6 +128,14 @@ export class Risks {
     this.#accepted.add(code);
   }
 
+  /**
+   * Makes the review of a whole change final for its deletions. Its earlier steps make instances report their health,
+   * so the server can no longer ask them what they read, and would refuse the last step.
+   */
+  settleDeletions(): void {
+    if (!this.#hasFailedCheck) this.dismiss('deletes-followed-config');
+  }
+
   /** Returns the flag that would accept these findings, or undefined if none is needed. */
   flagFor(findings: readonly Finding[]): string | undefined {
     const codes = this.#unacceptedCodes(findings);
@@ -144,6 +153,7 @@ export class Risks {
   /** Prints the findings. Asks about the risks that no flag accepts, or fails if there is no user to ask. */
   async review(findings: readonly Finding[]): Promise<void> {
     await this.report(findings);
+    this.#hasFailedCheck ||= findings.some(({ code }) => code === 'not-checked');
     const codes = this.#unacceptedCodes(takeNew(findings, this.#reviewed));
     if (this.options.dryRun) for (const code of codes) this.#refusedInDryRun.add(code);
     else if (codes.length > 0) await this.#confirm(codes);

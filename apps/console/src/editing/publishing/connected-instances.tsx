@@ -109,5 +109,8 @@ export function MissingInstances({
         </button>
       </span>
     );
-  return unreachableNodes.length > 0 && `(possibly more: ${unreachableNodes.join(', ')} did not respond)`;
+  return (
+    unreachableNodes.length > 0 &&
+    `(possibly more on nodes that are unreachable or have just started: ${unreachableNodes.join(', ')})`
+  );
 }

@@ -15,7 +15,7 @@ import { holdsPlainData, PlainDataContext } from '../../ui/plain-data-context';
 import { Icon } from '../../ui/icons';
 import { ErrorAlert } from '../../ui/error-alert';
 import { ConfigEditor } from './config-editor';
-import { useDryRun } from '../../api/dry-run';
+import { useRollbackDryRun } from '../../api/dry-run';
 import { DryRunWarnings } from '../../editing/publishing/dry-run-warnings';
 import { notifyRejection } from '../../editing/publishing/request-notices';
 import { Empty } from '../../ui/empty';
@@ -118,7 +118,7 @@ function MissingConfig({ draftKey: { projectId, key }, children }: MissingConfig
   });
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const canRestore = !removal && !deletion?.source && lastRevision && access?.permissions.includes('config.rollback');
-  const dryRun = useDryRun(canRestore ? buildRestoreRequest(lastRevision).items : []);
+  const dryRun = useRollbackDryRun(canRestore ? buildRestoreRequest(lastRevision).items : []);
   const restore = useAction({
     mutationFn: recreateConfig,
     onError: (error, deleted) => notifyRejection(error, () => buildRestoreRequest(deleted)),

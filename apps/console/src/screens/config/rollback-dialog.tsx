@@ -6,7 +6,7 @@ import { useAction } from '../../api/actions';
 import { Dialog } from '../../ui/dialog';
 import { projectPermissionsQuery, revisionQuery, schemaQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
-import { useDryRun } from '../../api/dry-run';
+import { useRollbackDryRun } from '../../api/dry-run';
 import { DiffView } from '../../editing/document/diff-view';
 import { toBaseVersion } from '../../editing/document/edit-session';
 import type { EditSession } from '../../editing/document/edit-session';
@@ -71,7 +71,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
   const isUpdate = !includesSchema || schemaId !== null;
   const rollback = { operation: 'rollback', targetVersion: after.version, expectedVersion: current.version } as const;
   const items = isUpdate ? request.items : [{ projectId, key, ...rollback }];
-  const dryRun = useDryRun(access && !isIdentical ? items : []);
+  const dryRun = useRollbackDryRun(access && !isIdentical ? items : []);
   const publish = useAction({
     // `current` may already be the new version when the write returns, so the old one is taken from this render.
     mutationFn: async (intent: WriteIntent) => {

@@ -212,9 +212,7 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
   const affectedQueryKeys = [...projectIds.map((id) => ['project', id]), ['activity'], ['found']];
   // Leaving a config out is a choice, except in an undo, where it leaves a state that never existed before.
   const omittedCount = previews.length - (isUndo ? selectedItems : selectableItems).length;
-  // A node of 0.9.0 rejects `isRollback`, and only last good values need it in a dry run.
-  const previewFields = proposal.worseApps?.length ? recovery : reverts && { reverts };
-  const dryRun = useChangesetsDryRun(selectedBatches.map((batch) => ({ items: batch, ...previewFields })));
+  const dryRun = useChangesetsDryRun(selectedBatches.map((batch) => ({ items: batch, ...recovery })));
   const warnsOfPartialUndo = dryRun.warnings.some(({ code }) => code === 'undo-incomplete');
   const publish = useAction({
     mutationFn: (intent: WriteIntent) => publishInOrder(buildChangesets().map((body) => ({ ...body, ...intent }))),

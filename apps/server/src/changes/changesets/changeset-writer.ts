@@ -54,7 +54,7 @@ export interface ChangesetInput extends ChangeIntent {
   readonly items: readonly ChangeInput[];
   /** The change that the items undo, as verified by `UndoPlans`. */
   readonly undo?: UndoneChange | undefined;
-  /** The caller's statement that the items restore an earlier state, which neither risks nor the memory budget refuse. */
+  /** The caller's statement that the items restore an earlier state. No risk refuses them, and they may exceed the memory budget. */
   readonly isRollback?: boolean | undefined;
   /** For a dry run, the change request whose risks it reports. */
   readonly previewedRequest?: Submission['changeRequest'];
@@ -98,7 +98,7 @@ export class ChangesetWriter {
 
   /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
   async write(input: ChangesetInput, requestContext: RequestContext): Promise<Executed<AppliedChangeset>> {
-    const context = input.isRollback ? { ...requestContext, isExemptFromBudget: true } : requestContext;
+    const context = input.isRollback ? { ...requestContext, isRollback: true } : requestContext;
     const prepare = await this.preparePayload(input, context);
     const patchedConfigs = input.items.filter(({ operation }) => operation === 'patch').map(qualifiedKeyOf);
     const command = input.items.some(({ planned }) => planned?.lastGoodUntil) ? restoreLastGood : applyChangeset;
@@ -157,7 +157,7 @@ export class ChangesetWriter {
       // An environment's item may refer to the version that another item is about to create in the base project.
       tryEach(validated, (item) => requireBaseItemWrites(this.consensus.state, item, validated));
       // Opening a change request stores no content in memory, but there is no point in one that cannot be published.
-      if (submission.changeRequest) this.consensus.budget.require(this.#growthOf(writes, submission));
+      if (submission.changeRequest) this.consensus.budget.require(this.#growthOf(writes, submission), submission);
       await this.warnings.check(writes, submission, context);
       return validated;
     };
@@ -191,20 +191,21 @@ export class ChangesetWriter {
       .filter(({ before, after }) => before !== after)
       .map(({ projectId, key, after }) => ({ projectId, key, content: after }));
     enforceCopyLimits(this.consensus.state, changedConfigs);
-    const growthBytes = (input.earlierGrowthBytes ?? 0) + this.#growthOf(writes, submissionOf(input));
-    this.consensus.budget.require(growthBytes);
+    const submission = submissionOf(input);
+    const growthBytes = (input.earlierGrowthBytes ?? 0) + this.#growthOf(writes, submission);
+    this.consensus.budget.require(growthBytes, submission);
     const dryRunItems = await this.addWarnings(results, context);
     await this.warnings.check(
       writes,
-      { ...submissionOf(input), changeRequest: input.previewedRequest, isDryRun: true },
+      { ...submission, changeRequest: input.previewedRequest, isDryRun: true },
       context,
     );
     return { items: dryRunItems, growthBytes };
   }
 
-  /** Returns the memory for which the budget could refuse the writes. */
-  #growthOf(writes: readonly CheckedWrite[], { isRollback }: Submission): number {
-    if (isRollback || writes.every(({ targetVersion, planned }) => targetVersion !== undefined || planned)) return 0;
+  /** Returns the memory for which the budget could refuse the writes. It never refuses a verified undo or rollback. */
+  #growthOf(writes: readonly CheckedWrite[], { undoPlan }: Submission): number {
+    if (undoPlan || writes.every(({ targetVersion, planned }) => targetVersion !== undefined || planned)) return 0;
     return writes.reduce((sum, write) => sum + configGrowthBytes(this.consensus.state, write, write.after), 0);
   }
 

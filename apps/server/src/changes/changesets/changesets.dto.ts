@@ -154,8 +154,8 @@ export const IsRollbackProperty = () =>
       type: Boolean,
       description:
         'Whether the items restore an earlier state, as those of a restoration do. Their risks are then only ' +
-        'reported, so that nothing delays a recovery. It skips required stages only for the items of a `lastGood` ' +
-        'restoration.',
+        'reported, so that nothing delays a recovery, and they may use up to twice the memory budget. It skips required ' +
+        'stages only for the items of a `lastGood` restoration.',
     }),
     IsOptional(),
     IsBoolean(),

@@ -84,7 +84,7 @@ export class DeletionPreviewDto {
   @ApiPropertyOptional({
     type: [String],
     example: ['node-3'],
-    description: 'Nodes that could not be queried for their instances. If any are listed, `instances` may be too low.',
+    description: 'Nodes that are unreachable or have just started. If any are listed, `instances` may be too low.',
   })
   readonly unreachableNodes?: readonly string[];
 

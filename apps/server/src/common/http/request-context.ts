@@ -59,8 +59,10 @@ export interface RequestContext extends Caller {
   certifiedEmails?: readonly string[];
   /** Set on the routes that return warnings. */
   warningReport?: WarningReport;
-  /** Set if the memory budget must not refuse the command: its memory is already reserved, or it restores a state. */
+  /** Set if the memory budget must not refuse the command, because its memory is already reserved. */
   readonly isExemptFromBudget?: boolean;
+  /** The caller's statement that the command restores an earlier state, for which the memory budget has a higher limit. */
+  readonly isRollback?: boolean | undefined;
   /** The API key's project, on read routes. */
   apiKeyProjectId: string | null;
 }

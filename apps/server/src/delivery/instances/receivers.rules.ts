@@ -9,7 +9,7 @@ export interface Receiver extends InstanceIdentity {
   readonly watched: PermittedConfigs | undefined;
 }
 
-/** What the nodes know about the running processes of one project. */
+/** The running processes of one project, as far as the nodes know them. */
 export interface Audience {
   readonly receivers: readonly Receiver[];
   /** The nodes whose processes may be missing from `receivers`. */

@@ -13,7 +13,7 @@ import type { NodeIdentity } from '../../storage/consensus/persister/meta';
 import { sharedOwner } from '../../storage/consensus/shared-database/shared-state';
 import { installSnapshot, InvalidSnapshotError } from '../../storage/consensus/snapshots/install-snapshot';
 import { reject } from '../../common/problems/rejected';
-import { formatMebibytes } from '../../storage/consensus/state-budget';
+import { formatMebibytes, restoreLimitOf } from '../../storage/consensus/state-budget';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { ReplacementFiles } from '../../storage/consensus/succession/replacement-files';
 import type { BackupHeader } from './backup-format';
@@ -103,9 +103,8 @@ export function replaceClusterOf({ backup, newLog }: VerifiedBackup, files: Repl
   files.recordReplacedClusters(newLog.identity.clusterId, [backup.clusterId, ...(backup.replacedClusterIds ?? [])]);
 }
 
-/** A state can be somewhat over its budget, and a node that holds only one copy of it has room for twice the budget. */
 function requireFitsInMemory({ stateBytes }: UnpackedBackup, budgetBytes: number): void {
-  if (stateBytes <= 2 * budgetBytes) return;
+  if (stateBytes <= restoreLimitOf(budgetBytes)) return;
   reject(
     'state-too-large',
     `The backup needs ${formatMebibytes(stateBytes)} of memory, which is over twice this node's budget of ` +

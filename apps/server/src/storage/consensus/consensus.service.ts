@@ -19,6 +19,7 @@ import { observeBarrier } from './observation/observed-barrier';
 import type { StoredOutcome, Outcome } from './outcome-window';
 import { requireStorable } from './persister/storable';
 import { StateBudget, stateBudgetOf } from './state-budget';
+import type { BudgetTerms } from './state-budget';
 import type { AppliedEntry } from './state-machine';
 import { budgetedGrowth } from './state/row-size';
 import type { StateView } from './state/state';
@@ -219,6 +220,7 @@ export class ConsensusService {
       return await inSpan('propose', { 'config_guardian.command': envelope.type }, () =>
         this.#propose<Result>({ ...envelope, trace: tracing()?.traceparent() ?? trace }, context.deadline, {
           isBudgeted,
+          isRollback: context.isRollback,
         }),
       );
     } catch (error) {
@@ -259,7 +261,7 @@ export class ConsensusService {
   async #propose<Result extends CommandResult>(
     envelope: Envelope,
     deadline: Deadline,
-    { isBudgeted }: { readonly isBudgeted: boolean },
+    { isBudgeted, isRollback }: BudgetTerms & { readonly isBudgeted: boolean },
   ): Promise<Executed<Result>> {
     if (deadline.isExpired) reject('timeout');
     if (this.node.persister.isBlocked) {
@@ -272,7 +274,7 @@ export class ConsensusService {
     const unstorableReason = this.node.persister.findUnstorable(changes);
     if (unstorableReason !== undefined)
       throw new Error(`the command would write a value that the database cannot store: ${unstorableReason}`);
-    using _reservation = this.budget.reserve(isBudgeted ? growthOf(changes) : 0);
+    using _reservation = this.budget.reserve(isBudgeted ? growthOf(changes) : 0, { isRollback });
     const encoded = encode(envelope);
     deadline.markProposed();
     const data = encoded instanceof Uint8Array ? encoded : await encoded;

@@ -26,6 +26,13 @@ describe('StateBudget', () => {
     expect(() => budget.require(257)).toThrow(tooLarge);
   });
 
+  it('lets a rollback use twice the budget, and no more', () => {
+    const budget = new StateBudget(10_000, () => 15_000);
+    using _reservation = budget.reserve(4_000, { isRollback: true });
+    expect(() => budget.require(1_000, { isRollback: true })).not.toThrow();
+    expect(() => budget.require(1_001, { isRollback: true })).toThrow(tooLarge);
+  });
+
   it('keeps reserved memory from other writes until it is released', () => {
     const budget = new StateBudget(10_000, () => 4_000);
     {

@@ -10,6 +10,9 @@ const minDefaultBytes = 16 * mebibyte;
 /** Smaller edits always pass, so that a full node still lets users turn off a feature. A new row is always larger. */
 const maxSmallEditBytes = 256;
 
+/** A state can be somewhat over its budget, and a node that holds only one copy of it has room for twice the budget. */
+export const restoreLimitOf = (budgetBytes: number): number => 2 * budgetBytes;
+
 /** Returns MAX_STATE_BYTES, or else the budget that suits the heap limit of this process. */
 export function stateBudgetOf(
   maxStateBytes: number | null,
@@ -20,6 +23,11 @@ export function stateBudgetOf(
 }
 
 export const formatMebibytes = (bytes: number): string => `${(bytes / mebibyte).toFixed(1)} MiB`;
+
+export interface BudgetTerms {
+  /** The caller states that the write restores an earlier state. That is not verified, so it only raises the limit. */
+  readonly isRollback?: boolean | undefined;
+}
 
 /** Memory that is set aside for a write until the write has been applied or has failed. */
 export interface Reservation extends Disposable {
@@ -40,29 +48,31 @@ export class StateBudget {
   ) {}
 
   /** Rejects with `state-too-large` unless the state can grow by this much, in addition to the writes in progress. */
-  require(growthBytes: number): void {
+  require(growthBytes: number, { isRollback }: BudgetTerms = {}): void {
+    const limitBytes = isRollback ? restoreLimitOf(this.maxBytes) : this.maxBytes;
     const usedBytes = this.getStateBytes() + this.#reservedBytes;
-    if (growthBytes <= maxSmallEditBytes || usedBytes + growthBytes <= this.maxBytes) return;
+    if (growthBytes <= maxSmallEditBytes || usedBytes + growthBytes <= limitBytes) return;
     const growth = growthBytes < mebibyte ? `${Math.ceil(growthBytes / 1024)} KiB` : formatMebibytes(growthBytes);
+    const rollbackNote = isRollback ? ' A rollback may use up to twice the budget.' : '';
     reject(
       'state-too-large',
       `This write needs at least ${growth} of memory, but the node has already used ${formatMebibytes(usedBytes)} of ` +
-        `its budget of ${formatMebibytes(this.maxBytes)}. Delete configs that you no longer need, or ask an operator ` +
-        'to give all nodes more memory (see MAX_STATE_BYTES).',
+        `its budget of ${formatMebibytes(this.maxBytes)}.${rollbackNote} Delete configs that you no longer need, or ` +
+        'ask an operator to give all nodes more memory (see MAX_STATE_BYTES).',
     );
   }
 
   /** Like `require`, but keeps concurrent writes from counting on the same memory. */
-  reserve(growthBytes: number): Reservation {
-    this.require(growthBytes);
-    let heldBytes = Math.max(0, growthBytes);
-    this.#reservedBytes += heldBytes;
+  reserve(growthBytes: number, terms: BudgetTerms = {}): Reservation {
+    this.require(growthBytes, terms);
+    let remainingBytes = Math.max(0, growthBytes);
+    this.#reservedBytes += remainingBytes;
     const release = (bytes: number): void => {
       // A negative amount takes memory that the write has freed, and will need again.
-      const releasedBytes = Math.min(bytes, heldBytes);
-      heldBytes -= releasedBytes;
+      const releasedBytes = Math.min(bytes, remainingBytes);
+      remainingBytes -= releasedBytes;
       this.#reservedBytes -= releasedBytes;
     };
-    return { release, [Symbol.dispose]: () => release(heldBytes) };
+    return { release, [Symbol.dispose]: () => release(remainingBytes) };
   }
 }

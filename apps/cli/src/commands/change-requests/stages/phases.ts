@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import { errorMessage } from '../../../api/policy-errors';
 import { abortCommand, CommandError, errorLinesOf } from '../../../terminal/command-error';
+import type { Context } from '../../shared/command';
 import { type ChangeOptions, opensChangeRequest } from '../change-options';
 import { type ChangeRequestDetails, shortId } from '../change-request';
 import { type RolloutContext, awaitChangeRequest, withExitNotice } from './follow-rollout';
@@ -112,7 +113,7 @@ async function findResumable(
 
 /** Publishes one phase after another. The JSON output is the rollout, or without updates the last change request. */
 export async function publishInPhases(
-  context: RolloutContext,
+  context: RolloutContext & Pick<Context, 'risks'>,
   change: PlannedChange,
   options: ChangeOptions,
   openRequest: (phase: Phase, options: ChangeOptions) => Promise<ChangeRequestDetails>,
@@ -129,6 +130,7 @@ export async function publishInPhases(
     const rest = describeRest(phases, position);
     const exitNotice = phases.length === 1 ? [] : [...rest, 'The next run continues from there.'];
     const isRollout = phase.operation === 'update';
+    if (phase.operation === 'delete' && position > 0) context.risks.settleDeletions();
     try {
       const request = (position === 0 && resumed) || (await openRequest(phase, isRollout ? options : unstagedOptions));
       if (isRollout) await rollOut({ api, out, targetFlags, exitNotice }, request, options);

@@ -6,7 +6,7 @@ import type { ConfigName } from '../../../common/config-name';
 import { groupBy } from '../../../common/group-by';
 import { describeProject } from '../../../content/configs/copies/copy.rules';
 import type { WarningScope } from '../../../content/write-gate/warning-source';
-import { WriteWarnings } from '../../../content/write-gate/write-warnings';
+import { termsOf, WriteWarnings } from '../../../content/write-gate/write-warnings';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { InstancesService } from '../../instances/instances.service';
 import type { Audience } from '../../instances/receivers.rules';
@@ -25,6 +25,13 @@ import type { Reads } from './followed-configs.rules';
 const maxAskedProcesses = 1_000;
 /** Clients poll an open change request, and each response has its risks. */
 const maxReviewedReportAgeMs = 60_000;
+
+interface SurveyOptions {
+  /** Lets earlier reports of the instances count. */
+  readonly maxAgeMs?: number;
+  /** Nothing may delay a recovery, so its instances are not asked what they have read. */
+  readonly isRecovery?: boolean | undefined;
+}
 
 /** Finds the risk `deletes-followed-config`, on all nodes. */
 @Injectable()
@@ -51,11 +58,10 @@ export class FollowedConfigs implements OnModuleInit {
     });
   }
 
-  /** `maxAgeMs` lets earlier reports of the instances count. */
-  async findInConfigs(deletions: readonly ConfigName[], maxAgeMs = 0): Promise<readonly Warning[]> {
+  async findInConfigs(deletions: readonly ConfigName[], options: SurveyOptions = {}): Promise<readonly Warning[]> {
     const byProject = groupBy(deletions, ({ projectId }) => projectId);
     const warnings = await Promise.all(
-      Array.from(byProject, ([projectId, configs]) => this.#findInProject(projectId, configs, maxAgeMs)),
+      Array.from(byProject, ([projectId, configs]) => this.#findInProject(projectId, configs, options)),
     );
     return warnings.flat();
   }
@@ -69,22 +75,26 @@ export class FollowedConfigs implements OnModuleInit {
     return warnings.filter((warning) => warning !== undefined);
   }
 
-  async #findInChange(
-    deletions: readonly ConfigName[],
-    { context: { warningReport }, includesHints: isDryRun }: WarningScope,
-  ): Promise<readonly Warning[]> {
+  async #findInChange(deletions: readonly ConfigName[], scope: WarningScope): Promise<readonly Warning[]> {
+    const { warningReport } = scope.context;
+    const isDryRun = scope.includesHints;
+    const { isRecovery } = termsOf(scope);
     // Only a route that writes has a report.
-    if (!warningReport) return this.findInConfigs(deletions, maxReviewedReportAgeMs);
+    if (!warningReport) return this.findInConfigs(deletions, { isRecovery, maxAgeMs: maxReviewedReportAgeMs });
     // A write that accepts the risk does not wait for nodes and instances.
     if (!isDryRun && warningReport.accepts('deletes-followed-config')) return [];
-    return this.findInConfigs(deletions);
+    return this.findInConfigs(deletions, { isRecovery });
   }
 
-  async #findInProject(projectId: string, configs: readonly ConfigName[], maxAgeMs: number): Promise<Warning[]> {
+  async #findInProject(
+    projectId: string,
+    configs: readonly ConfigName[],
+    { maxAgeMs = 0, isRecovery }: SurveyOptions,
+  ): Promise<Warning[]> {
     const location = describeProject(this.consensus.state, projectId);
     const audience = await this.instances.findAudience(projectId);
     const keys = configs.map(({ key }) => key);
-    const reads = await this.#askForReads(projectId, audience, keys, maxAgeMs);
+    const reads = isRecovery ? noReads : await this.#askForReads(projectId, audience, keys, maxAgeMs);
     return configs
       .values()
       .map((config) => judgeConfigDeletion(config, location, audience, reads))

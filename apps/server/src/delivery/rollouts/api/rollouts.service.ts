@@ -229,8 +229,7 @@ export class RolloutsService implements OnModuleInit {
       );
       return { ...payload, apps };
     };
-    const commandContext = changeset.isRollback ? { ...context, isExemptFromBudget: true } : context;
-    await validateAndPropose(this.consensus, startRollout, prepare, commandContext);
+    await validateAndPropose(this.consensus, startRollout, prepare, { ...context, isRollback: changeset.isRollback });
   }
 
   /** Returns no apps if the change is to be published without stages. */
