@@ -1,5 +1,6 @@
 import { findTlsProblem } from '@config-guardian/raft-node';
 import { expiryOf, findServerUsageProblem } from './key-pair';
+import type { KeyPair } from './key-pair';
 import type { KeyPairUse } from './reloading-key-pair';
 import { trustExpiryOf } from './trust-expiry';
 
@@ -10,12 +11,30 @@ export const apiUse: KeyPairUse = {
   expiryOf: ({ cert }) => expiryOf(cert),
 };
 
-/** Peers trust the same CAs as this node, and connect to it at `address`. */
+/** Peers connect to this node at `address`. */
 export const peerUse = (address: string): KeyPairUse => ({
   name: 'RAFT_TLS_CERT',
-  findProblem: async ({ cert, key, ca = '' }) => {
-    const problem = await findTlsProblem({ cert, key, ca }, address);
-    return problem && `in a test connection, ${problem}`;
+  findProblem: async (pair, current) => {
+    const problem = await testConnection(pair, pair, address);
+    if (problem !== undefined) return `in a test connection, ${problem}`;
+    return current && findRotationProblem(pair, current, address);
   },
   expiryOf: trustExpiryOf,
 });
+
+/** Peers are presumably still like the current pair, so the new one must connect with it in both directions. */
+async function findRotationProblem(pair: KeyPair, current: KeyPair, address: string): Promise<string | undefined> {
+  // An expired pair connects with nothing, so keeping it would protect nothing.
+  const isCurrentUsable = (await testConnection(current, current, address)) === undefined;
+  if (!isCurrentUsable) return undefined;
+  const problem = (await testConnection(current, pair, address)) ?? (await testConnection(pair, current, address));
+  if (problem === undefined) return undefined;
+  return (
+    `peers that still use the current CA could not connect, because ${problem}. Restore the previous files, and ` +
+    'change the CA in three steps, each on all nodes: add the new CA to RAFT_TLS_CA, replace the certificate, and ' +
+    'remove the old CA'
+  );
+}
+
+const testConnection = (client: KeyPair, server: KeyPair, address: string): Promise<string | undefined> =>
+  findTlsProblem({ ca: '', ...client }, { ca: '', ...server }, address);

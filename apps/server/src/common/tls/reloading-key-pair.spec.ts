@@ -8,6 +8,7 @@ import { apiUse, peerUse } from './key-pair-uses';
 import { ReloadingKeyPair } from './reloading-key-pair';
 
 const authority = aCertificateAuthority('the cluster');
+const nextAuthority = aCertificateAuthority('the next one');
 const host = '127.0.0.1';
 const firstHalf = (text: string): string => text.slice(0, text.length / 2);
 
@@ -26,8 +27,8 @@ describe('ReloadingKeyPair', () => {
   const replaceFiles = (pair: Partial<KeyPair>): void =>
     Object.entries(pair).forEach(([part, text]) => replaceFile(part, text));
 
-  function createKeyPair(missingGraceMs?: number, use = peerUse(`${host}:7400`)): ReloadingKeyPair {
-    const part = (name: keyof KeyPair) => ({ text: first[name], file: join(directory, name) });
+  function createKeyPair(missingGraceMs?: number, use = peerUse(`${host}:7400`), initial = first): ReloadingKeyPair {
+    const part = (name: keyof KeyPair) => ({ text: initial[name], file: join(directory, name) });
     const parts = { cert: part('cert'), key: part('key'), ca: part('ca') };
     const logAt = (level: string) => (text: string) => void logged.push(`${level} ${text}`);
     const pair = new ReloadingKeyPair(use, parts, { info: logAt('info'), error: logAt('error') }, missingGraceMs);
@@ -58,13 +59,40 @@ describe('ReloadingKeyPair', () => {
     expect(logged).toEqual(['info RAFT_TLS_CERT: loaded a new certificate, valid until 2098-01-01T00:00:00.000Z']);
   });
 
-  it('supports rotating the CA through a bundle of old and new', async () => {
-    const other = aCertificateAuthority('the next one');
-    replaceFile('ca', first.ca + other.ca);
-    await keyPair.reload();
-    replaceFiles(other.issue(host));
-    await keyPair.reload();
-    expect(loadedPairs.map(({ ca }) => ca)).toEqual([first.ca + other.ca, other.ca]);
+  describe('when the CA changes', () => {
+    const rotated = nextAuthority.issue(host);
+    const bothCas = first.ca + rotated.ca;
+
+    it('loads each of the three steps', async () => {
+      const steps = [{ ...first, ca: bothCas }, { ...rotated, ca: bothCas }, rotated];
+      for (const step of steps) {
+        replaceFiles(step);
+        await keyPair.reload();
+      }
+      expect(loadedPairs).toEqual(steps);
+    });
+
+    it.each([
+      ['all steps', first, rotated],
+      ['steps 1 and 2', first, { ...rotated, ca: bothCas }],
+      ['steps 2 and 3', { ...first, ca: bothCas }, rotated],
+    ])('rejects %s at once, and names the steps', async (_label, initial, pair) => {
+      keyPair = createKeyPair(undefined, undefined, initial);
+      replaceFiles(pair);
+      await keyPair.reload();
+      expect([keyPair.current, keyPair.isRejected]).toEqual([initial, true]);
+      expect(logged).toEqual([expect.stringMatching(/^error .*still use the current CA.*was rejected.*three steps/)]);
+    });
+
+    it.each([
+      ['certificate', authority.issue(host, { until: '20210101000000Z' })],
+      ['CA', { ...first, ca: authority.renew({ until: '20210101000000Z' }) }],
+    ])('loads all steps at once if the current %s has expired', async (_label, expired) => {
+      keyPair = createKeyPair(undefined, undefined, expired);
+      replaceFiles(rotated);
+      await keyPair.reload();
+      expect(loadedPairs).toEqual([rotated]);
+    });
   });
 
   it.each<[string, Partial<KeyPair>]>([
@@ -101,17 +129,6 @@ describe('ReloadingKeyPair', () => {
     await keyPair.reload();
     expect([keyPair.current, keyPair.isRejected]).toEqual([next, false]);
     expect(logged[1]).toMatch(/^info /);
-  });
-
-  it('loads a certificate from a new CA once the bundle has that CA', async () => {
-    const other = aCertificateAuthority('the next one');
-    const { cert, key } = other.issue(host);
-    replaceFiles({ cert, key });
-    await keyPair.reload();
-    expect(keyPair.isRejected).toBe(true);
-    replaceFile('ca', first.ca + other.ca);
-    await keyPair.reload();
-    expect([keyPair.current.cert, keyPair.isRejected]).toEqual([cert, false]);
   });
 
   it('keeps the API certificate if the new one is not for servers', async () => {

@@ -13,8 +13,8 @@ export type PemSources = { readonly [Part in keyof KeyPair]: Pem };
 export interface KeyPairUse {
   /** The setting that log messages name. */
   readonly name: string;
-  /** Resolves with the reason why the other side would reject the pair, or with undefined. */
-  findProblem(pair: KeyPair): Promise<string | undefined>;
+  /** Resolves with the reason why the other side would reject the pair. On reload, `current` is the pair in use. */
+  findProblem(pair: KeyPair, current?: KeyPair): Promise<string | undefined>;
   /** Returns when the other side stops accepting the pair, in milliseconds since the epoch. */
   expiryOf(pair: KeyPair): number;
 }
@@ -105,7 +105,9 @@ export class ReloadingKeyPair {
     if (isDeepStrictEqual(loaded, this.#current)) return void (this.#rejected = undefined);
     // A certificate that is not yet valid is loaded by the first check after it becomes valid.
     const problem =
-      findKeyPairProblem(loaded) ?? findValidityProblem(loaded.cert) ?? (await this.use.findProblem(loaded));
+      findKeyPairProblem(loaded) ??
+      findValidityProblem(loaded.cert) ??
+      (await this.use.findProblem(loaded, this.#current));
     if (problem !== undefined) return this.#reject(loaded, problem);
     [this.#current, this.#rejected] = [loaded, undefined];
     for (const listener of this.#listeners) listener(loaded);
