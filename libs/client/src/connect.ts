@@ -93,6 +93,8 @@ export interface Runtime {
 export const systemRuntime: Runtime = { clock: systemClock, random: Math.random };
 /** How long `connect` still waits once it has the values. A proxy that buffers streams costs this much time. */
 const maxExtraWaitMs = 2_000;
+/** Local files get this much time however small `waitMs` is, because a start without a node depends on them. */
+const fileWaitMs = 2_000;
 
 /**
  * Connects to Config Guardian and resolves with a project's configs, which are then kept up to date. If no node
@@ -225,21 +227,24 @@ class Session implements ConfigSession {
     const { waitMs } = this.settings;
     const deadline = clock.now() + waitMs;
     const waitController = new AbortController();
-    // This timer bounds the wait even if something hangs, and is the only thing that keeps the process alive.
+    // This timer bounds the wait for the nodes even if a request hangs, and keeps the process alive meanwhile.
     const cancel = clock.after(waitMs, () => waitController.abort(), 'keep-process-alive');
     const timedOut = new Promise<undefined>((resolve) =>
       waitController.signal.addEventListener('abort', () => resolve(undefined)),
     );
-    const cached = await Promise.race([this.#cache?.read(), timedOut]);
+    const cached = this.#cache && (await this.#waitAtMost(Math.max(waitMs, fileWaitMs), this.#cache.read()));
     if (cached) {
       this.values.loadCached(cached);
       this.runtime.service?.onCacheRead?.(cached.configs);
     }
     const requiredKeys = this.runtime.service?.requiredKeys ?? this.#keysWithoutDefault;
-    const fallbackConfigs = await Promise.race([this.#fallback?.read(requiredKeys), timedOut]);
+    // The nodes are asked meanwhile, so that a file on a hung mount cannot use up their time.
+    const fallbackRead = this.#fallback?.read(requiredKeys);
     const initialValues = await Promise.race([this.#initialRead.run(waitMs, waitController.signal), timedOut]);
     cancel();
     waitController.abort();
+    const fallbackConfigs = fallbackRead && (await this.#waitAtMost(fileWaitMs, fallbackRead));
+    this.#fallback?.reportIfStillReading();
     let missedChanges: StoredChanges | undefined;
     if (initialValues && (initialValues.isConfirmed || initialValues.index >= this.values.index))
       missedChanges = this.values.initialize(initialValues);
@@ -256,7 +261,7 @@ class Session implements ConfigSession {
       if (this.#candidates) steps.push(this.#candidates.firstResponse);
       steps.push(this.#defaultsCheck.run(this.#shutdown.signal));
     }
-    if (steps.length > 0) await this.#waitBriefly(Promise.all(steps), deadline - clock.now());
+    if (steps.length > 0) await this.#waitAtMost(Math.min(deadline - clock.now(), maxExtraWaitMs), Promise.all(steps));
   }
 
   confirm(key: string): Promise<void> {
@@ -306,10 +311,11 @@ class Session implements ConfigSession {
       throw new ConfigError('invalid-option', `${method} requires the reportsApplied option of connect.`);
   }
 
-  async #waitBriefly(steps: Promise<unknown>, remainingMs: number): Promise<void> {
-    await new Promise<void>((resolve) => {
-      const cancel = this.runtime.clock.after(Math.min(remainingMs, maxExtraWaitMs), resolve, 'keep-process-alive');
-      void steps.then(cancel).then(resolve);
+  /** Resolves with undefined if the step takes longer. */
+  #waitAtMost<Result>(ms: number, step: Promise<Result>): Promise<Result | undefined> {
+    return new Promise((resolve, reject) => {
+      const cancel = this.runtime.clock.after(ms, () => resolve(undefined), 'keep-process-alive');
+      step.finally(cancel).then(resolve, reject);
     });
   }
 

@@ -25,6 +25,7 @@ class UnusableFileError extends Error {
  */
 export class FallbackFile {
   #problem: FallbackProblem | undefined;
+  #isReading = false;
 
   constructor(
     private readonly path: string,
@@ -44,6 +45,7 @@ export class FallbackFile {
       this.logError('Ignoring the fallback: it must be the path of a file, not its content.');
       return undefined;
     }
+    this.#isReading = true;
     try {
       const configs = parseResponse(await readRegularFile(this.path));
       requireKeys(configs, requiredKeys);
@@ -51,7 +53,14 @@ export class FallbackFile {
     } catch (error) {
       this.#report(error as UnusableFileError);
       return undefined;
+    } finally {
+      this.#isReading = false;
     }
+  }
+
+  /** Called when the start stops waiting for `read`. */
+  reportIfStillReading(): void {
+    if (this.#isReading) this.#report(new UnusableFileError('unreadable', 'reading it takes too long'));
   }
 
   /** Only a node knows which configs exist, so a file can pass `read` and still lack some that the service uses. */

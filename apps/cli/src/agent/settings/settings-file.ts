@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { isJsonArray, isJsonObject } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 import { FormatError } from '../../files/file-format';
 import { decodeFile } from '../../files/file-text';
+import { readConfigBytes } from '../../files/input-file';
 import { systemErrorReason } from '../../files/system-error';
 import { yamlFile } from '../../files/yaml-file';
 import type { OptionName } from './agent-options';
@@ -52,7 +52,7 @@ export function readOptionsFile(path: string): RawOptions {
 function readSettings(path: string): { readonly text: string; readonly value: JsonObject } {
   let text: string;
   try {
-    text = decodeFile(readFileSync(path)).text;
+    text = decodeFile(readConfigBytes(path)).text;
   } catch (error) {
     return abortCommand('failed', `Cannot read ${path}: ${systemErrorReason(error as Error)}.`);
   }

@@ -181,7 +181,6 @@ function withChanges(current: Safeguards, changes: Changes): Safeguards {
   };
 }
 
-/** Nodes before 0.10.0 turn off omitted safeguards, so the unchanged ones are sent back. */
 async function applyChanges(
   api: Api,
   { id }: Project,
@@ -190,12 +189,11 @@ async function applyChanges(
   mode: WriteMode,
 ): Promise<Result> {
   if (!hasChanges(changes)) return current;
-  const { stages, checks, sizeGuard } = withChanges(current, changes);
+  const { stages, checks } = withChanges(current, changes);
   return api.change('PUT', `/v1/projects/${id}/safeguards`, {
-    stages,
-    checks,
-    sizeGuard,
-    // The server keeps this one if it is omitted.
+    ...(changes.stages !== undefined && { stages }),
+    ...((changes.check ?? changes.removeCheck) && { checks }),
+    sizeGuard: changes.sizeGuard,
     requireWork: changes.requireWork,
     ...mode,
   });

@@ -81,7 +81,10 @@ export class DatabaseRebuild {
     } catch (error) {
       if (this.isCancelled) return undefined;
       const reason = error instanceof Error ? error.message : String(error);
-      this.options.warn(`Failed to download a snapshot from ${nodeId}: ${reason}`);
+      this.options.warn(
+        `Failed to download a snapshot from ${nodeId} (${reason}). The sender must run this release. If ${nodeId} ` +
+          'does not, upgrade it, or transfer leadership to an upgraded node.',
+      );
       await this.wait(RETRY_MS);
       return undefined;
     }

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { basename } from 'node:path/posix';
 import {
@@ -14,6 +14,7 @@ import { abortCommand } from '../../../terminal/command-error';
 import { FormatError } from '../../../files/file-format';
 import { isExtension } from '../../../files/file-formats';
 import { decodeFile, encodeEdit } from '../../../files/file-text';
+import { readConfigBytes } from '../../../files/input-file';
 import { replaceFile } from '../../../files/replace-file';
 import { systemErrorReason } from '../../../files/system-error';
 import { yamlFile } from '../../../files/yaml-file';
@@ -164,7 +165,7 @@ export function readMappings(directory: string): FileMappings {
   const path = join(directory, mappingsFileName);
   let bytes: Buffer | undefined;
   try {
-    bytes = existsSync(path) ? readFileSync(path) : undefined;
+    bytes = existsSync(path) ? readConfigBytes(path) : undefined;
   } catch (error) {
     abortCommand('failed', `Cannot read ${path}: ${systemErrorReason(error as Error)}.`);
   }
@@ -203,7 +204,7 @@ export function setTemplate(directory: string, name: string, isTemplate: boolean
 /** Changes the entries of `.files.yaml`, preserving its comments, encoding and line endings. */
 function editMappings(directory: string, change: (entries: JsonObject) => JsonObject): void {
   const path = join(directory, mappingsFileName);
-  const bytes = existsSync(path) ? readFileSync(path) : Buffer.from(heading);
+  const bytes = existsSync(path) ? readConfigBytes(path) : Buffer.from(heading);
   const file = decodeFile(bytes);
   const entries = change(readEntries(file.text));
   let text: string;

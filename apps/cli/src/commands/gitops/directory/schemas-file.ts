@@ -1,9 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type JsonValue, isJsonObject, setOwnField } from '@config-guardian/values';
 import { abortCommand } from '../../../terminal/command-error';
 import { decodeFile, encodeFile } from '../../../files/file-text';
 import { FormatError } from '../../../files/file-format';
+import { readConfigBytes } from '../../../files/input-file';
 import { replaceFile } from '../../../files/replace-file';
 import { yamlFile } from '../../../files/yaml-file';
 
@@ -37,7 +38,7 @@ export class SchemasFile {
       if (Object.keys(sorted).length > 0) replaceFile(this.path, heading + yamlFile.write(sorted));
       return;
     }
-    const file = decodeFile(readFileSync(this.path));
+    const file = decodeFile(readConfigBytes(this.path));
     const edited = yamlFile.edit(file.text, this.#schemaNames);
     if (edited !== file.text) replaceFile(this.path, encodeFile(edited, file));
   }
@@ -45,7 +46,7 @@ export class SchemasFile {
 
 function readNames(path: string): Record<string, JsonValue> {
   try {
-    const names = yamlFile.read(decodeFile(readFileSync(path)).text);
+    const names = yamlFile.read(decodeFile(readConfigBytes(path)).text);
     if (isJsonObject(names)) return names as Record<string, JsonValue>;
     throw new FormatError('Expected lines of the form KEY: SCHEMA_NAME.');
   } catch (error) {

@@ -1,5 +1,5 @@
 import type { Document } from 'yaml';
-import { isNode, parseAllDocuments } from 'yaml';
+import { isNode, isScalar, parseAllDocuments, visit as visitNodes } from 'yaml';
 import { FormatError, lineAt } from '../../../files/file-format';
 import { decodeBase64 } from '../export-file';
 
@@ -25,6 +25,8 @@ const parseOptions: Parameters<typeof parseAllDocuments>[1] = {
   customTags: ['null'],
   merge: true,
   stringKeys: true,
+  // The parser's check takes quadratic time.
+  uniqueKeys: false,
   prettyErrors: false,
 };
 
@@ -71,6 +73,7 @@ function toValue(document: Document.Parsed, text: string): unknown {
     const reason = error.code.toLowerCase().replaceAll('_', ' ');
     throw new FormatError(`Invalid YAML or JSON at column ${column}: ${reason}.`, lineAt(text, offset));
   }
+  requireUniqueKeys(document, text);
   try {
     return document.toJS();
   } catch {
@@ -79,6 +82,19 @@ function toValue(document: Document.Parsed, text: string): unknown {
       lineAt(text, document.range[0]),
     );
   }
+}
+
+function requireUniqueKeys(document: Document.Parsed, text: string): void {
+  visitNodes(document, {
+    Map(_position, { items }) {
+      const names = new Set<unknown>();
+      for (const { value, range } of items.map(({ key }) => key).filter(isScalar)) {
+        if (names.has(value))
+          throw new FormatError('This is a duplicate key. Remove one of the two.', lineAt(text, range?.[0] ?? 0));
+        names.add(value);
+      }
+    },
+  });
 }
 
 function offsetOf(document: Document.Parsed, path: Path): number {

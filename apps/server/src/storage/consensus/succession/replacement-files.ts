@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 const maxReplacedClusters = 16;
 
 /**
- * What this node knows about clusters that replaced each other. It is stored in DATA_DIR and not in the replicated
+ * Records which clusters replaced each other. The records are stored in DATA_DIR and not in the replicated
  * state, because a restore copies that state, and a copy for a drill must never stop another cluster.
  *
  * Both files are keyed by cluster ID, so an entry has no effect once the node has the log of another cluster, or if a
