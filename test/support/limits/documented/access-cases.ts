@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { RawRequest } from '../raw-client';
 import type { LimitCases } from './limit-case';
-import { long, noCase, quick } from './limit-case';
+import { long, quick, testedIn } from './limit-case';
 import type { LimitScene } from './limit-scene';
 import { get, password, post, put, times } from './limit-scene';
 
@@ -104,7 +104,7 @@ export const accessCases: LimitCases = {
       );
     await scene.refuses(post('/v1/projects', { name: randomUUID(), like: id }), 400, `at most ${limit} can be copied`);
   }),
-  'SSO groups read per user': noCase('It refuses nothing, and needs an identity provider.'),
+  'SSO groups read per user': testedIn('apps/server/src/access/sso/claims.spec.ts'),
   'Failed logins per account from one network (IPv4 address or IPv6 /64)': quick((scene, limit) =>
     expectLockout(scene, limit, () => failLogin('pair@example.com', '192.0.2.1')),
   ),

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { RawRequest } from '../raw-client';
 import type { LimitCases } from './limit-case';
-import { long, noCase, quick } from './limit-case';
+import { long, quick } from './limit-case';
 import type { LimitScene } from './limit-scene';
 import { fieldsOf, post, put, risky, times, tomorrow, tooManyItems } from './limit-scene';
 
@@ -36,7 +36,6 @@ const setStages = ({ project }: LimitScene, stages: readonly object[], checks?: 
   put(`${project.path}/safeguards`, { stages, checks });
 
 const tooMuchWork = 'would take too long';
-const coverageOnly = 'It refuses nothing. It bounds what is kept of a fleet of hundreds of services.';
 
 export const changeCases: LimitCases = {
   'Open or scheduled change requests per project': long((scene, limit) =>
@@ -129,13 +128,6 @@ export const changeCases: LimitCases = {
     const checks = times(limit + 1, (n) => ({ name: `check ${n}`, query: 'up', min: 1 }));
     return scene.refuses(setStages(scene, [{ percent: 100, seconds: 60 }], checks), 400, tooManyItems(limit));
   }),
-  'Reporting instances per app in a rollout': noCase(coverageOnly),
-  'Apps that the halting rule covers': noCase(coverageOnly),
-  'Evidence of an attempt': noCase(coverageOnly),
-  'Turns per project': noCase('It takes thousands of agents that restart at the same time.'),
-  'Duration of a turn': noCase('It takes 15 minutes of real time.'),
-  'Apps per project in health after a change': noCase(coverageOnly),
-  'Listed instances per project and node': noCase(coverageOnly),
 
   // With one temporary change, the work is three times the size.
   'Work of an ordinary write': quick(async (scene, limit) => {

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { eventually } from '../../common/eventually';
 import type { RawRequest } from '../raw-client';
 import type { LimitCases } from './limit-case';
-import { long, noCase, quick } from './limit-case';
+import { long, quick, testedIn } from './limit-case';
 import type { LimitScene, Project } from './limit-scene';
 import { fieldsOf, post, put, risky, text, times } from './limit-scene';
 
@@ -57,9 +57,7 @@ export const configCases: LimitCases = {
     await scene.refuses(changeset(10, text(bodyBytes / 10)), 413, `${bodyBytes}`);
     await scene.allowsSize(items, changeset, 413, `${items} items`);
   }),
-  'State of a node (`MAX_STATE_BYTES`)': noCase(
-    'test/nightly/state-budget.nightly-spec.ts exceeds it with a small heap.',
-  ),
+  'State of a node (`MAX_STATE_BYTES`)': testedIn('test/nightly/state-budget.nightly-spec.ts'),
   'Environments per project': quick((scene, limit) => {
     const create = (n: number): RawRequest => post(`${scene.project.path}/environments`, { name: `e${n}` });
     return scene.allowsCount(limit, create, 409, 'too-many-environments');
@@ -118,7 +116,7 @@ export const configCases: LimitCases = {
     const request = post(`/v1/schemas/${id}/validate`, { content: `${text(50)}!` });
     expect(await expectAborted(scene, request, seconds + 4)).toContain(`exceeded ${seconds * 1_000} ms of CPU time`);
   }),
-  'Elapsed time to compile or validate': noCase('Only a machine that starves the node reaches it, and no input does.'),
+  'Elapsed time to compile or validate': testedIn('apps/server/src/common/threads/worker-pool.spec.ts'),
 
   'Value size': quick((scene, limit) =>
     scene.allowsSize(limit, (bytes) => putSecret(scene, 'large', text(bytes)), 400, `the maximum is ${limit}`),

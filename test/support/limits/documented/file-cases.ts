@@ -29,6 +29,11 @@ export const fileCases: LimitCases = {
     scene.commandLine.write('configs/large.yaml', text(limit + 1));
     await scene.cgRefuses('cg set app -f configs/large.yaml', `configs/large.yaml ${reason}`);
     await scene.cgRefuses('cg apply configs', `configs/large.yaml: The file ${reason}`);
+    await scene.cgRefuses('cg agent --config configs/large.yaml', `configs/large.yaml: The file ${reason}`, 2);
+    await scene.commandLine.bash('mv configs/large.yaml configs/.schemas.yaml', {});
+    await scene.cgRefuses('cg apply configs', `.schemas.yaml: The file ${reason}`);
+    await scene.commandLine.bash('mv configs/.schemas.yaml configs/.files.yaml', {});
+    await scene.cgRefuses('cg apply configs', `.files.yaml: The file ${reason}`, 2);
     // These inputs never end.
     await scene.cgRefuses('yes | cg secret set db', `Standard input ${reason}`);
     await scene.cgRefuses('cg schema create app -f <(yes)', reason);
@@ -57,6 +62,10 @@ export const fileCases: LimitCases = {
   'Consul or ConfigMap export for `cg import`': long(async (scene, limit) => {
     for (const source of ['consul', 'configmap'])
       await scene.cgRefuses(`yes | cg import ${source} - --out out`, `is larger than ${limit / mebibyte} MiB`);
+    // Comparing each key with all earlier ones would exceed the cap on CPU time.
+    const entries = times(50_000, (n) => `  key${n}: x\n`).join('');
+    scene.commandLine.write('wide.yaml', `kind: ConfigMap\ndata:\n${entries}  key0: x\n`);
+    await scene.cgRefuses('cg import configmap wide.yaml --out out', 'duplicate key');
   }),
   'Import file': long(async (scene, limit) => {
     // The body must be small enough to arrive in time, however slowly the node decompresses it.

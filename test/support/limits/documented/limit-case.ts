@@ -5,7 +5,7 @@ export type Exceed = (scene: LimitScene, first: number, second: number, third: n
 
 export type LimitCase =
   | { readonly tier: 'slow' | 'nightly'; readonly exceed: Exceed }
-  | { readonly tier: 'none'; readonly reason: string };
+  | { readonly tier: 'other'; readonly file: string };
 
 /** By the first cell of the row in `docs/reference/limits.md`. */
 export type LimitCases = Readonly<Record<string, LimitCase>>;
@@ -15,4 +15,5 @@ export const quick = (exceed: Exceed): LimitCase => ({ tier: 'slow', exceed });
 /** For a case that takes hundreds of writes, or many megabytes. */
 export const long = (exceed: Exceed): LimitCase => ({ tier: 'nightly', exceed });
 
-export const noCase = (reason: string): LimitCase => ({ tier: 'none', reason });
+/** For a limit that another test exceeds, such as the unit test of a rule with a simulated clock. */
+export const testedIn = (file: string): LimitCase => ({ tier: 'other', file });

@@ -1,24 +1,13 @@
 import { randomUUID } from 'node:crypto';
-import { once } from 'node:events';
 import type { Socket } from 'node:net';
-import { connect } from 'node:net';
 import { sendRaw } from '../../http/raw-http';
-import type { RawRequest } from '../raw-client';
+import type { RawClient, RawRequest } from '../raw-client';
+import { SmallHeapNode } from '../small-heap-node';
 import type { LimitCases } from './limit-case';
-import { long, noCase, quick } from './limit-case';
+import { long, quick, testedIn } from './limit-case';
 import type { LimitScene, Project } from './limit-scene';
 import { fieldsOf, get, post, put, risky, text, times, tomorrow, tooManyItems } from './limit-scene';
-
-const headOf = (path: string): string => `GET ${path} HTTP/1.1\r\nHost: localhost\r\n\r\n`;
-
-/** Opens a watch stream. It reads nothing after the head of the response. */
-async function openStream({ node }: LimitScene, { apiKey }: Project): Promise<Socket> {
-  const socket = connect(Number(new URL(node.client.url).port), '127.0.0.1');
-  socket.write(headOf(`/v1/watch/${apiKey}`));
-  const [head] = (await once(socket, 'data')) as [Buffer];
-  expect(head.toString()).toMatch(/^HTTP\/1\.1 200/);
-  return socket.pause();
-}
+import { headOf, openStream } from './watch-stream';
 
 /** Writes this many bytes to one config, in many versions. Returns the log index of the first. */
 async function writeVersions(scene: LimitScene, bytes: number): Promise<number> {
@@ -31,6 +20,36 @@ async function writeVersions(scene: LimitScene, bytes: number): Promise<number> 
   return modIndex;
 }
 
+/** The scene's node has a project, and a REQUEST_TIMEOUT that is long enough for the other cases. */
+async function withEmptyNode(
+  variables: Record<string, string>,
+  run: (client: RawClient) => Promise<void>,
+): Promise<void> {
+  const node = new SmallHeapNode(variables);
+  try {
+    await node.ensureReady();
+    await run(node.client);
+  } finally {
+    await node.close();
+  }
+}
+
+/** Sends the head of a POST request but no body, and expects 408 no sooner than the limit. Returns the seconds. */
+async function expectUploadTimeout(
+  { url, token }: RawClient,
+  path: string,
+  type: string,
+  seconds: number,
+): Promise<number> {
+  const headers = ['Host: localhost', `Authorization: Bearer ${token}`, `Content-Type: ${type}`, 'Content-Length: 9'];
+  const startedAt = performance.now();
+  const response = await sendRaw(url, [`POST ${path} HTTP/1.1`, ...headers, '', ''].join('\r\n'));
+  expect(response).toMatchObject({ status: 408 });
+  const elapsedSeconds = (performance.now() - startedAt) / 1_000;
+  expect(elapsedSeconds).toBeGreaterThanOrEqual(seconds);
+  return elapsedSeconds;
+}
+
 const uuids = (count: number): string[] => times(count, () => randomUUID());
 
 export const requestCases: LimitCases = {
@@ -41,14 +60,25 @@ export const requestCases: LimitCases = {
   'Request headers': quick((scene, limit) =>
     scene.refuses({ ...get('/v1/projects'), headers: { 'x-long': text(limit) } }, 431, 'headers-too-large'),
   ),
-  'Duration of a request (`REQUEST_TIMEOUT`)': noCase('This node needs a longer timeout to pass on a busy machine.'),
-  'Time to send a request': long(async (scene, seconds) => {
-    const head =
-      'POST /v1/auth/login HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 9';
-    const startedAt = performance.now();
-    expect(await sendRaw(scene.node.client.url, `${head}\r\n\r\n{`)).toMatchObject({ status: 408 });
-    expect(performance.now() - startedAt).toBeGreaterThanOrEqual(seconds * 1_000);
-  }),
+  'Duration of a request (`REQUEST_TIMEOUT`)': long((_scene, seconds) =>
+    // An empty variable selects the default.
+    withEmptyNode({ REQUEST_TIMEOUT: '' }, async (client) => {
+      const elapsedSeconds = await expectUploadTimeout(client, '/v1/projects', 'application/json', seconds);
+      // After 30 s, the limit on the time to send a request would give the same response.
+      expect(elapsedSeconds).toBeLessThan(30);
+    }),
+  ),
+  'Time to send a request': long(({ node }, seconds) =>
+    expectUploadTimeout(node.client, '/v1/auth/login', 'application/json', seconds),
+  ),
+  'Time to upload an import file or a backup': long(({ node, project }, seconds) =>
+    withEmptyNode({}, async (client) => {
+      await Promise.all([
+        expectUploadTimeout(node.client, `${project.path}/import`, 'application/json', seconds),
+        expectUploadTimeout(client, '/v1/cluster/restore', 'application/gzip', seconds),
+      ]);
+    }),
+  ),
   'Report of an instance': quick((scene, limit) => {
     const report = post('/v1/watch/applied', { problem: text(limit) });
     return scene.refuses({ ...report, headers: { 'x-api-key': scene.project.apiKey } }, 413, `${limit}`);
@@ -91,11 +121,11 @@ export const requestCases: LimitCases = {
     const resume = { ...get(`/v1/watch/${scene.project.apiKey}`), headers: { 'last-event-id': `${index}` } };
     expect((await scene.sendCapped(resume)).text.slice(0, 500)).toContain('event: resync');
   }),
-  'Logged client addresses per node and clock hour': noCase(
-    'It refuses nothing. api-key-log-memory.slow-spec.ts exceeds it.',
+  'Logged client addresses per node and clock hour': testedIn('apps/server/src/delivery/read/api-key-log.spec.ts'),
+  'Replaced clusters that a cluster remembers': testedIn(
+    'apps/server/src/storage/consensus/succession/replacement-files.spec.ts',
   ),
-  'Replaced clusters that a cluster remembers': noCase('It refuses nothing, and takes 17 recoveries of a cluster.'),
-  'Backup restored through the API': noCase('Whether the size or the time ends it first depends on the machine.'),
+  'Backup restored through the API': testedIn('apps/server/src/node/backup/backup-restore.spec.ts'),
 
   'Name or title': quick(async (scene, limit) => {
     const items = [scene.createItem('app')];

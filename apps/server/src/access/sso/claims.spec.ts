@@ -12,6 +12,11 @@ describe('OIDC claims', () => {
     expect(parseGroups({ groups: claim }, 'groups')).toEqual(expected);
   });
 
+  it('reads only the first 1,000 groups', () => {
+    const groups = Array.from({ length: 1_001 }, (_, n) => `group-${n}`);
+    expect(parseGroups({ groups }, 'groups')).toEqual(groups.slice(0, 1_000));
+  });
+
   it('treats groups as unknown when Entra sends an overage pointer for more than 200 groups', () => {
     const link = { endpoint: 'https://graph.microsoft.com/v1.0/users/ada/getMemberObjects' };
     const claims = { _claim_names: { groups: 'src1' }, _claim_sources: { src1: link } };

@@ -127,9 +127,9 @@ function requireGzip({ headers }: Request): void {
   );
 }
 
-async function* limitSize(request: Request): AsyncGenerator<Buffer> {
+export async function* limitSize(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let bytes = 0;
-  for await (const chunk of request as AsyncIterable<Buffer>) {
+  for await (const chunk of body) {
     bytes += chunk.byteLength;
     if (bytes > maxBytes)
       reject(
