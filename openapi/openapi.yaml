@@ -21020,6 +21020,13 @@ components:
           type: array
           items:
             type: string
+        deletedConfigs:
+          example:
+            - limits
+          description: The keys in `configs` that were deleted. Omitted if there are none.
+          type: array
+          items:
+            type: string
       required:
         - projectId
         - projectName
@@ -22822,6 +22829,10 @@ components:
           nullable: true
           example: app.settings
           description: "The current name of the subject: a config key, a user's email address, a webhook's host, or the name of any other resource. Null if the subject was deleted or has no name."
+        formerName:
+          type: string
+          example: ada@example.com
+          description: If the subject is a deleted user who is not erased, or their role, the email address of that user. Only for readers of the whole log.
         projectId:
           type: string
           nullable: true
@@ -22911,7 +22922,7 @@ components:
           description: A one-line description of the command.
           example: update config app.settings
         sentence:
-          description: The summary for display, without IDs and hashes, split around the subject's `name`. If the subject has no name, `beforeName` holds the whole text.
+          description: The summary for display, without IDs and hashes, split around the subject's `name`. If the subject has no name, `beforeName` holds the whole text, with any `formerName`, or the ID of an erased user.
           allOf:
             - $ref: "#/components/schemas/AuditSentenceDto"
         versionBefore:

@@ -54,6 +54,12 @@ const ignoredFields: readonly {
     fields: /^items\.lastUsedOn$/,
     reason: 'the recorded requests use the tokens, and a shared database has the current date',
   },
+  {
+    path: /^\/v1\/audit\?/,
+    text: /"type":"(user|role)","id":"[^"]*","name":null|"summary":"revoke token/,
+    fields: /^items\.sentence\.(beforeName|afterName)$/,
+    reason: 'it is human-readable text, which now names deleted users and the owner of a revoked token',
+  },
   { path: /^\/v1\/audit\/verify/, fields: /^(checked|headIndex|headHash)$/, reason: 'the audit log keeps growing' },
   { path: /\/(promotions|revert)$/, fields: /^(changesets\.)?createdAt$/, reason: 'a dry run has the current time' },
   {

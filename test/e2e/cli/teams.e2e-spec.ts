@@ -79,3 +79,23 @@ it('never claims that a user has lost a role that they keep through a team', asy
     given: { code: 0, err: like(new RegExp(`is still admin of ${project} through the team ${team}\\.`)) },
   });
 });
+
+it('names the environment roles of a user without a direct role, but not the teams of other users', async () => {
+  const [project, team, { email }] = [(await world.aProject()).name, unique('sre'), await world.aUser()];
+  await shell.cg('env', 'create', 'production', '-p', project);
+  await shell.cg('team', 'create', team);
+  await shell.cg('role', 'give', `team:${team}`, 'admin', '-p', project);
+  await shell.cg('role', 'give', email, 'admin', '-p', `${project}/production`);
+
+  const { code, err } = await shell.cg('role', 'take', email, '-p', project);
+  expect(code).toBe(2);
+  expect(err).toContain(`is admin of ${project}/production. To remove that role, use -p ${project}/production.`);
+  expect(err).not.toContain(team);
+
+  const token = (await shell.cg('token', 'create', unique('pipeline'), '--manage', '-p', project)).out.trim();
+  await shell.cg('role', 'give', email, 'viewer', '-p', project);
+  expect(await shell.with({ CG_TOKEN: token }, '', 'role', 'take', email, '-p', project)).toMatchObject({
+    code: 0,
+    err: like(new RegExp(`cannot see whether .* teams: ${team}\\.`)),
+  });
+});

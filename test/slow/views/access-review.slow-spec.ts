@@ -112,6 +112,56 @@ describe('the audit export of production', () => {
     expect((await exportOf(project, '--command', 'team-role')).out.match(/"applied"/g)).toHaveLength(2);
   });
 
+  it('marks the configs that a promotion deleted', async () => {
+    const project = await world.aProject();
+    await aProduction(project);
+    const commands = [
+      'set used 1 --infer-schema',
+      'promote production --yes',
+      'set menu 1 --infer-schema',
+      'delete used --yes',
+      'promote production --yes',
+    ];
+    for (const command of commands)
+      expect(await shell.with({ CG_PROJECT: project.name }, '', ...command.split(' '))).toMatchObject({ code: 0 });
+    const { out } = await exportOf(project, '--command', 'changeset');
+    expect(out.match(/\(configs: .*\)/g)).toEqual(['(configs: menu, used (deleted))', '(configs: used)']);
+  });
+
+  it('names a deleted user in every action, and an erased one by ID', async () => {
+    const [project, team] = [await world.aProject(), unique('sre')];
+    const [admin, leaver] = [await world.aMember(project, 'admin'), await world.aMember(project, 'viewer')];
+    await aProduction(project);
+    await shell.cg('team', 'create', team);
+    await shell.cg('team', 'add', team, leaver.email);
+    await createApiToken(world, leaver, { name: 'laptop' });
+    const tokensPath = `/v1/users/${leaver.userId}/tokens`;
+    const [token] = (await world.asAdmin('get', tokensPath).expect(200)).body.items;
+    await world.asAdmin('delete', `${tokensPath}/${token.id}`).expect(204);
+    const expectActions = async (user: string, ...more: readonly string[]): Promise<void> => {
+      const { out } = await exportOf(project);
+      const actions = [
+        `create user ${user}`,
+        `grant the role viewer to user ${user}`,
+        `add user ${user} to team ${team}`,
+        `revoke token ""laptop"" of user ${user}`,
+      ];
+      for (const action of [...actions, ...more]) expect(out).toContain(`"${action}"`);
+    };
+    await expectActions(leaver.email);
+
+    await shell.cg('user', 'delete', leaver.email, '--yes');
+    await expectActions(`${leaver.email} (deleted)`, `delete user ${leaver.email} (deleted)`);
+    const grants = `/v1/audit?projectId=${project.id}&command=role`;
+    const { body } = await world.asAdmin('get', grants).expect(200);
+    expect(body.items[0].subject).toMatchObject({ name: null, formerName: leaver.email });
+    expect((await world.as(admin, 'get', grants).expect(200)).text).not.toContain(leaver.email);
+
+    await shell.cg('user', 'erase', leaver.email, '--yes');
+    await expectActions(leaver.userId, `delete user ${leaver.userId}`, `erase user ${leaver.userId}`);
+    expect((await exportOf(project)).out).not.toContain(leaver.email);
+  });
+
   it('has all records in CSV, and fails if a limit cuts it short', async () => {
     const project = await world.aProject();
     const { id } = await aProduction(project);

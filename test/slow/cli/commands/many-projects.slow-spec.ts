@@ -127,6 +127,19 @@ it('names the productions that a pattern misses because of their names', async (
   expect(await protect('staging')).not.toContain('Not matched');
 });
 
+it.each([
+  ['protect', '--yes'],
+  ['protect', '--list'],
+  ['safeguards', '--list'],
+])('%s %s names the productions that a pattern without a slash misses', async (command, option) => {
+  for (const name of ['production', 'staging']) await shell.cg('env', 'create', name, '-p', owner.name);
+  expect((await shell.cg(command, pattern, option)).err).toContain(
+    `Not matched, although they count as production: ${owner.name}/production.\n` +
+      "To match these environments in every project, use '*/production'.\n",
+  );
+  expect((await shell.cg(command, `${pattern}/*`, option)).err).not.toContain('Not matched');
+});
+
 it('names the projects that are left', async () => {
   const admin = await world.aMember(owner, 'admin');
   await shell.cg('role', 'give', admin.email, 'viewer', '-p', consumer.name);

@@ -29,6 +29,15 @@ describeConsole('production in the console', () => {
     await page.getByText('Create environment production').waitFor();
   });
 
+  it('names a deleted user once in each action', async () => {
+    const { page } = user;
+    const { userId, email } = await world.aMember(production, 'editor');
+    await world.asAdmin('delete', `/v1/users/${userId}`).expect(204);
+    await user.navigate('/audit');
+    for (const action of ['Delete user', 'Grant the role editor to user'])
+      await page.getByText(`${action} ${email} (deleted)`, { exact: true }).waitFor();
+  });
+
   it('keeps its stricter protection when the base project is protected with all environments', async () => {
     const { page } = user;
     const path = `/v1/projects/${production.id}/protection`;

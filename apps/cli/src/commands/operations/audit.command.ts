@@ -73,11 +73,14 @@ async function listRecords(context: Context, options: Options): Promise<void> {
 /** The stored summary of a changeset or promotion has only its title, so this adds its configs. */
 function formatAction({ sentence, subject, summary }: AuditRecord, maxKeys: number): string {
   const action = sentence ? `${sentence.beforeName}${subject.name ?? ''}${sentence.afterName}` : summary;
-  const keys = [...new Set(subject.places?.flatMap(({ configs = [] }) => configs))];
+  const keys = [...new Set(subject.places?.flatMap(labelConfigs))];
   if (keys.length === 0) return action;
   const omitted = keys.length > maxKeys ? ` and ${keys.length - maxKeys} more` : '';
   return `${action} (configs: ${keys.slice(0, maxKeys).join(', ')}${omitted})`;
 }
+
+const labelConfigs = ({ configs = [], deletedConfigs }: ApiSchemas['AuditPlaceDto']): readonly string[] =>
+  configs.map((key) => (deletedConfigs?.includes(key) ? `${key} (deleted)` : key));
 
 const formatPlace = (place: ApiSchemas['AuditPlaceDto']): string =>
   place.formerName === undefined ? formatProject(place) : `${place.formerName} (deleted)`;

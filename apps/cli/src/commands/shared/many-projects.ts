@@ -8,6 +8,7 @@ import { type Project, findProject, labelOf, listVisibleProjects } from '../../a
 import { findByPattern, sortByLabel } from '../../api/project-pattern';
 import { abortCommand } from '../../terminal/command-error';
 import { requireConfirmation } from '../../terminal/prompt';
+import { quoteForShell } from '../../terminal/shell-quoting';
 import { hangingIndent } from '../../terminal/terminal-text';
 import type { Context } from './command';
 
@@ -49,8 +50,6 @@ export const requireProjectName = (name: string | undefined): string =>
   name ?? abortCommand('failed', 'Name a project or a pattern, or use --list.');
 
 async function selectForList(api: Api, name: string | undefined): Promise<readonly Project[]> {
-  const matches = await findByPattern(api, name);
-  if (matches) return matches;
   const projects = sortByLabel(await listVisibleProjects(api));
   if (name === undefined) return projects;
   const { id } = await findProject(api, name);
@@ -64,7 +63,8 @@ export async function listSettings<Settings extends object>(
   { read, toCells }: SettingsKind<Settings>,
 ): Promise<void> {
   const cellsByRow = new Map<object, Cells>();
-  for (const project of await selectForList(api, name)) {
+  const matches = await findByPattern(api, name);
+  for (const project of matches ?? (await selectForList(api, name))) {
     const settings = await read(project);
     const row = { projectId: project.id, project: labelOf(project), ...settings };
     cellsByRow.set(row, { PROJECT: labelOf(project), ...(await toCells(settings, project)) });
@@ -74,6 +74,7 @@ export async function listSettings<Settings extends object>(
     (heading) => [heading, (row: object) => cellsByRow.get(row)?.[heading] ?? null] as const,
   );
   out.list([...cellsByRow.keys()], Object.fromEntries(columns));
+  if (matches) out.message(describeMissedProductions(matches, await listVisibleProjects(api)));
 }
 
 /** Previews the differences, asks once, and changes the projects. Fails with exit code 1 if any is left. */
@@ -135,14 +136,24 @@ async function wouldWeaken<Settings extends object>(
   }
 }
 
-/** A pattern that selects only productions is meant to cover them all, but can miss a sibling such as `prod-eu`. */
+/**
+ * A pattern without a slash misses the productions of its projects. One that selects only productions is meant to cover
+ * them all, but can miss a sibling such as `prod-eu`.
+ */
 function describeMissedProductions(matches: readonly Project[], visible: readonly Project[]): readonly string[] {
   const isProduction = ({ parentId, name }: Project): boolean => Boolean(parentId) && isProductionName(name);
-  if (!matches.every(isProduction)) return [];
+  const matchedIds = new Set(matches.map(({ id }) => id));
   const matchedNames = new Set(matches.map(({ name }) => name));
-  const missed = sortByLabel(visible.filter((project) => isProduction(project) && !matchedNames.has(project.name)));
+  const isMissed = matches.every(isProduction)
+    ? ({ name }: Project): boolean => !matchedNames.has(name)
+    : ({ id, parentId }: Project): boolean => matchedIds.has(parentId ?? '') && !matchedIds.has(id);
+  const missed = sortByLabel(visible.filter((project) => isProduction(project) && isMissed(project)));
   if (missed.length === 0) return [];
-  return [`Not matched, although they count as production: ${missed.map(labelOf).join(', ')}.`];
+  const patterns = [...new Set(missed.map(({ name }) => quoteForShell(`*/${name}`)))];
+  return [
+    `Not matched, although they count as production: ${missed.map(labelOf).join(', ')}.`,
+    `To match these environments in every project, use ${patterns.join(', then ')}.`,
+  ];
 }
 
 /** Returns an empty string if nothing would change. */

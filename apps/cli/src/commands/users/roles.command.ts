@@ -19,7 +19,7 @@ import { isLowerRole, roleNames } from './role-names';
 import type { Project } from '../../api/find-project';
 import { describeLeftovers, type Leftovers } from '../deletions/leftovers';
 import { teamNameOf } from './find-team';
-import { giveTeamRole, giveTeamRoleEverywhere, listTeamRoles, takeTeamRole } from './team-roles';
+import { describeTeamAccess, giveTeamRole, giveTeamRoleEverywhere, listTeamRoles, takeTeamRole } from './team-roles';
 
 type Role = ApiSchemas['RoleDto'];
 
@@ -143,20 +143,24 @@ const takeCommand = (): Command =>
         const { api, out, currentProject } = context;
         const project = await currentProject();
         const current = await findRole(api, project, email);
-        const teamNames = (await listTeamRoles(api, project)).map((row) => row.teamName).join(', ');
-        const teamNotice = teamNames && `${email} keeps any role that they have through these teams: ${teamNames}.`;
+        const teamNotice = await describeTeamAccess(api, project, email);
+        const environmentRoles = await listEnvironmentRoles(api, project, email);
+        const roles = environmentRoles.flatMap(({ name, role }) =>
+          role === undefined ? [] : { projectLabel: `${project.name}/${name}`, role },
+        );
         if (!current) {
-          const advice = teamNotice || 'Run `cg role list` to see its members.';
+          const environmentNotices = roles.map(
+            ({ projectLabel, role }) =>
+              `${email} is ${role} of ${projectLabel}. To remove that role, use -p ${quoteForShell(projectLabel)}.`,
+          );
+          const notices = [teamNotice, ...environmentNotices].filter(Boolean);
+          const advice = notices.join(' ') || 'Run `cg role list` to see its members.';
           return abortCommand('failed', `${email} has no direct role in ${project.name}. ${advice}`);
         }
-        const environmentRoles = await listEnvironmentRoles(api, project, email);
         const rolePath = `${rolesPath(project)}/${current.userId}`;
         // Admins who remove themselves can no longer ask afterwards.
         const leftovers = await api.get<Leftovers>(`${rolePath}/leftovers`);
         await api.change('DELETE', rolePath);
-        const roles = environmentRoles.flatMap(({ name, role }) =>
-          role === undefined ? [] : { projectLabel: `${project.name}/${name}`, role },
-        );
         const removedRoles = [{ projectLabel: project.name, role: current.role }, ...roles];
         const hiddenEnvironments = environmentRoles.flatMap(({ name, role }) => (role === undefined ? name : []));
         const undoCommands = removedRoles

@@ -1,5 +1,6 @@
 // The parts of `cg role` that concern teams.
 import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
@@ -17,6 +18,24 @@ const teamRolesPath = ({ id }: Project): string => `/v1/projects/${id}/team-role
 
 export async function listTeamRoles(api: Api, project: Project): Promise<readonly TeamRole[]> {
   return (await api.get<ApiSchemas['PageOfTeamRoleDto']>(teamRolesPath(project))).items;
+}
+
+/** Names the teams that give a user a role in the project. Returns an empty string if there are none. */
+export async function describeTeamAccess(api: Api, project: Project, email: string): Promise<string> {
+  const teamRoles = await listTeamRoles(api, project);
+  const names: string[] = [];
+  try {
+    for (const { teamId, teamName } of teamRoles) {
+      const { members } = await api.get<ApiSchemas['TeamDetailDto']>(`/v1/teams/${teamId}`);
+      if (members.some((member) => member.email.toLowerCase() === email.toLowerCase())) names.push(teamName);
+    }
+  } catch (error) {
+    // A manage token can list a project's teams, but not their members.
+    if (!(error instanceof ApiError) || error.status !== 403) throw error;
+    const allNames = teamRoles.map(({ teamName }) => teamName).join(', ');
+    return `You cannot see whether ${email} is in one of the project's teams: ${allNames}.`;
+  }
+  return names.length === 0 ? '' : `${email} still has a role through these teams: ${names.join(', ')}.`;
 }
 
 const findTeamRole = async (api: Api, project: Project, name: string): Promise<TeamRole | undefined> =>

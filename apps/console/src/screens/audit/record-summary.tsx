@@ -19,7 +19,8 @@ export function RecordSummary({ record }: { record: ApiSchemas['AuditDto'] }) {
   const { name } = subject;
   // The user who signed in is already shown as the actor.
   const isSignIn = command.startsWith('session.begin');
-  if (!name && !isSignIn && subject.type === 'user' && record.outcome === 'applied') {
+  // The sentence already has any former name.
+  if (!name && !subject.formerName && !isSignIn && subject.type === 'user' && record.outcome === 'applied') {
     const [start, end] = before.split(subject.id);
     return (
       <Summary title={before}>
@@ -96,9 +97,12 @@ function SubjectLink({
 
 const maxConfigs = 5;
 
+const labelConfigs = ({ configs = [], deletedConfigs }: ApiSchemas['AuditPlaceDto']): readonly string[] =>
+  configs.map((key) => (deletedConfigs?.includes(key) ? `${key} (deleted)` : key));
+
 /** The configs of a changeset or promotion, whose summary has only its title. */
 export function RecordConfigs({ subject: { places } }: { subject: Subject }) {
-  const keys = [...new Set(places.flatMap(({ configs = [] }) => configs))];
+  const keys = [...new Set(places.flatMap(labelConfigs))];
   if (keys.length === 0) return null;
   return (
     <div className="hint">

@@ -20,15 +20,17 @@ const indexesSql = `SELECT index FROM changesets WHERE index > $1 AND index < $2
   UNION SELECT index FROM refused_changesets WHERE index > $1 AND index < $2 ORDER BY index`;
 
 /** The keys of a rejected changeset are not stored. */
-const projectsByIndexSql = `SELECT index, project_id AS "projectId", array_agg(key) AS keys
+const projectsByIndexSql = `SELECT index, project_id AS "projectId", array_agg(key) AS keys,
+    array_agg(key) FILTER (WHERE operation = 'delete') AS "deletedKeys"
   FROM changeset_items WHERE index = ANY ($1) GROUP BY index, project_id
-  UNION ALL SELECT index, project_id, NULL FROM refused_changesets WHERE index = ANY ($1)
+  UNION ALL SELECT index, project_id, NULL, NULL FROM refused_changesets WHERE index = ANY ($1)
   ORDER BY index, "projectId"`;
 
 interface ProjectRow {
   readonly index: string;
   readonly projectId: string;
   readonly keys: readonly string[] | null;
+  readonly deletedKeys: readonly string[] | null;
 }
 
 /** Inconsistent rows yield a description instead of a hash, so that the verification fails. */
@@ -68,9 +70,9 @@ export const changesetAuditHashes: HashedHistory = {
     const visibleProjects = projectsVisibleTo(state, caller);
     const projectsByIndex = new Map<number, readonly AffectedProject[]>();
     const rows = await transaction.query<ProjectRow[]>(projectsByIndexSql, [indexes]);
-    for (const { index, projectId, keys } of rows) {
+    for (const { index, projectId, keys, deletedKeys } of rows) {
       if (!isVisible(visibleProjects, projectId)) continue;
-      const project = keys ? { projectId, configs: keys.toSorted() } : { projectId };
+      const project = { projectId, configs: keys?.toSorted(), deletedConfigs: deletedKeys?.toSorted() };
       projectsByIndex.set(Number(index), [...(projectsByIndex.get(Number(index)) ?? []), project]);
     }
     return projectsByIndex;

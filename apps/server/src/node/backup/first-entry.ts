@@ -16,5 +16,7 @@ export function firstEntry(
   const id = `succeed ${payload.clusterId}`;
   const metadata = { id, requestId: id, fingerprint: id, birthIndex: last.index, actor: null, trace: null };
   const position = { index: last.index + 1, term: last.term };
-  return commandEntry(position, last.lastAtMs, encodeEnvelope({ ...metadata, type, version, payload }));
+  // The audit record and the extra day for deleted items both need the real time. Log time never goes backward.
+  const atMs = Math.max(Date.now(), last.lastAtMs);
+  return commandEntry(position, atMs, encodeEnvelope({ ...metadata, type, version, payload }));
 }

@@ -177,6 +177,7 @@ describe('StoppedNode', () => {
       ['node-2', 'node-2:7400'],
       ['node-3', 'node-3:7400'],
     ]);
+    const startedAtMs = Date.now();
     const newIdentity = await recover(node, recovery);
     await node.close();
     expect(newIdentity.clusterId).not.toBe(identity.clusterId);
@@ -192,6 +193,9 @@ describe('StoppedNode', () => {
     expect([...state.of(formerClusters).all()]).toMatchObject([
       { clusterId: identity.clusterId, succession: 'recovered', lastIndex: 8, nextIndex: startIndex + 1 },
     ]);
+    const recoveredAt = state.of(formerClusters).get(identity.clusterId)?.createdAt ?? '';
+    expect(Date.parse(recovery.lastAt)).toBeLessThan(startedAtMs);
+    expect(Date.parse(recoveredAt)).toBeGreaterThanOrEqual(startedAtMs);
     expect(JSON.parse(membership)).toMatchObject({ voters: [memberId('node-1', newIdentity.incarnation)] });
     expect((await databaseRows(source))['cluster_members']).toEqual([]);
   });

@@ -4,7 +4,7 @@ import type { StateView } from '../consensus/state/state';
 import type { AuditRecordEntity } from '../consensus/tables/audit-record.entity';
 import type { AuditDto } from './audit.dto';
 import type { ProjectDirectory } from './project-directory';
-import { formatSentence } from './record-sentence';
+import { formatSentence, nameDeletedSubject, nameTokenOwner } from './record-sentence';
 
 /** Converts a record to its API format, using the current names of its actor, subject and projects. */
 export function toAuditDto(
@@ -44,15 +44,28 @@ export function toAuditDto(
   };
 }
 
-/** Adds the names of a record's deleted user and projects. */
+/** Adds the names of a record's deleted users and projects. */
 export function withFormerNames(
+  state: StateView,
+  { actors }: CommandRegistry,
   record: AuditDto,
-  formerActorEmail: string | undefined,
   projects: ProjectDirectory,
 ): AuditDto {
+  const { type, id } = record.subject;
   const places = record.subject.places.map((place) => ({
     ...place,
     formerName: projects.formerNameOf(place.projectId),
   }));
-  return { ...record, formerActorEmail, subject: { ...record.subject, places } };
+  // The subject of a role is the user who has it.
+  const formerName = type === 'user' || type === 'role' ? actors.formerEmailOf(state, id) : undefined;
+  const namedRecord = { ...record, subject: { ...record.subject, formerName, places } };
+  const labelOf = (userId: string): string => {
+    const formerEmail = actors.formerEmailOf(state, userId);
+    return formerEmail ? `${formerEmail} (deleted)` : (actors.emailOf(state, userId) ?? userId);
+  };
+  return {
+    ...namedRecord,
+    formerActorEmail: actors.formerEmailOf(state, record.actorId ?? ''),
+    sentence: type === 'token' ? nameTokenOwner(record.sentence, labelOf) : nameDeletedSubject(namedRecord),
+  };
 }

@@ -107,6 +107,13 @@ export class AuditPlaceDto {
     description: 'In the audit log, the keys of the configs that an applied changeset or promotion changed here.',
   })
   readonly configs?: readonly string[];
+
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['limits'],
+    description: 'The keys in `configs` that were deleted. Omitted if there are none.',
+  })
+  readonly deletedConfigs?: readonly string[];
 }
 
 export class AuditSubjectDto {
@@ -125,6 +132,14 @@ export class AuditSubjectDto {
       'any other resource. Null if the subject was deleted or has no name.',
   })
   readonly name: string | null;
+
+  @ApiPropertyOptional({
+    example: 'ada@example.com',
+    description:
+      'If the subject is a deleted user who is not erased, or their role, the email address of that user. Only for ' +
+      'readers of the whole log.',
+  })
+  readonly formerName?: string;
 
   @ApiProperty({ type: String, nullable: true, example: '5a4f9d4e-2f0b-4a2a-8a65-3b1f0d9a7c55' })
   readonly projectId: string | null;
@@ -223,7 +238,7 @@ export class AuditDto {
     type: AuditSentenceDto,
     description:
       "The summary for display, without IDs and hashes, split around the subject's `name`. If the subject has no " +
-      'name, `beforeName` holds the whole text.',
+      'name, `beforeName` holds the whole text, with any `formerName`, or the ID of an erased user.',
   })
   readonly sentence: AuditSentenceDto;
 

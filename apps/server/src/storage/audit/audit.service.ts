@@ -86,8 +86,7 @@ export class AuditService {
     const { state } = this.consensus;
     const toDto = (record: AuditRecordEntity): AuditDto => {
       const dto = toAuditDto(state, this.registry, record, changedProjects?.get(record.index));
-      if (!known) return dto;
-      return withFormerNames(dto, this.registry.actors.formerEmailOf(state, record.actorId ?? ''), known.directory);
+      return known ? withFormerNames(state, this.registry, dto, known.directory) : dto;
     };
     return toPage(records, limits, toDto, ({ index }) => [index]);
   }

@@ -14,6 +14,8 @@ export interface AffectedProject {
   readonly projectId: string;
   /** The keys of the configs that the command changed there. Absent if it was rejected. */
   readonly configs?: readonly string[];
+  /** The keys in `configs` that the command deleted. Absent if there are none. */
+  readonly deletedConfigs?: readonly string[];
 }
 
 /** A feature's history rows whose hash is embedded in an audit record, so that changing them breaks the audit chain. */
