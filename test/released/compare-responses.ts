@@ -60,6 +60,11 @@ const ignoredFields: readonly {
     fields: /^items\.sentence\.(beforeName|afterName)$/,
     reason: 'it is human-readable text, which now names deleted users and the owner of a revoked token',
   },
+  {
+    path: /^\/v1\/audit\?.*&production=true$/,
+    fields: /^items$/,
+    reason: 'since 0.10.0, it also lists the changes of access to production, so a page has other records',
+  },
   { path: /^\/v1\/audit\/verify/, fields: /^(checked|headIndex|headHash)$/, reason: 'the audit log keeps growing' },
   { path: /\/(promotions|revert)$/, fields: /^(changesets\.)?createdAt$/, reason: 'a dry run has the current time' },
   {
