@@ -1,5 +1,11 @@
 import type { FlagResult, LiveConfigs } from '@config-guardian/client';
-import { FlagNotFoundError, ParseError, StandardResolutionReasons, TypeMismatchError } from '@openfeature/server-sdk';
+import {
+  FlagNotFoundError,
+  InvalidContextError,
+  ParseError,
+  StandardResolutionReasons,
+  TypeMismatchError,
+} from '@openfeature/server-sdk';
 import type { ResolutionDetails } from '@openfeature/server-sdk';
 import { isContainer, parseFlag, valueAt } from './flag-path';
 
@@ -31,7 +37,7 @@ export function evaluate<Value>(
   const stored = path && valueAt(configs.get(path.key), path.tokens);
   if (!path || stored === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found or not permitted.`);
   const isTargeted = type === 'boolean' && isContainer(stored) && Object.hasOwn(stored, '$flag');
-  const targeted = isTargeted ? configs.evaluateFlag(flag, targetingKey) : undefined;
+  const targeted = isTargeted ? configs.evaluateFlag(flag, requireId(targetingKey)) : undefined;
   const value = targeted ? targeted.isOn : stored;
   const actualType = value === null ? 'null' : typeof value;
   if (actualType !== type) {
@@ -42,6 +48,14 @@ export function evaluate<Value>(
   resolvedTypes.set(flag, type);
   const details = targeted ? describeTargeted(configs, path.key, targeted) : describeStatic(configs, path.key);
   return { value: value as Value, ...details };
+}
+
+/** Untyped callers can pass anything. An unusable ID would match no `deny` list, and so turn a flag on. */
+function requireId(targetingKey: unknown): string {
+  const id = targetingKey ?? '';
+  if (typeof id === 'string') return id;
+  if (typeof id === 'bigint' || (typeof id === 'number' && Number.isSafeInteger(id))) return String(id);
+  throw new InvalidContextError('The targetingKey must be a string or a safe integer.');
 }
 
 type Details = Omit<ResolutionDetails<never>, 'value'>;

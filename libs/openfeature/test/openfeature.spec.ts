@@ -101,6 +101,17 @@ describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
     });
   });
 
+  it.each([
+    [42, { reason: 'TARGETING_MATCH' }],
+    [{ id: 42 }, { errorCode: 'INVALID_CONTEXT' }],
+    [42.5, { errorCode: 'INVALID_CONTEXT' }],
+    [2 ** 53, { errorCode: 'INVALID_CONTEXT' }],
+  ])('does not turn a flag with a deny list on for the targeting key %j', async (key, details) => {
+    const client = await createClient(fromValues({ most: { $flag: { enabled: true, percent: 100, deny: ['42'] } } }));
+    const context = { targetingKey: key as unknown as string };
+    expect(await client.getBooleanDetails('most', false, context)).toMatchObject({ value: false, ...details });
+  });
+
   it('ignores the evaluation context for plain values', async () => {
     const client = await createClient(fromValues(values));
     for (const targetingKey of ['ada', 'grace'])

@@ -182,3 +182,24 @@ it('refuses to restore a backup that needs over twice the budget', async () => {
     await small.close();
   }
 });
+
+it('reports the memory that a deleted project still holds, and how to free it', async () => {
+  await importLarge(keysOf(8)).expect(200);
+  const [large, other] = [project, await world.aProject()];
+  const createInOther = (): Test =>
+    post(`/v1/projects/${other.id}/configs`, { key: 'new', schemaId: schema.id, content: textOf(1) });
+  const refusal = async (): Promise<unknown> => expectProblem(await createInOther(), 409, 'state-too-large').detail;
+  expect(await refusal()).not.toContain('Deleted projects');
+
+  await world.asAdmin('delete', `/v1/projects/${large.id}`).expect(204);
+  expect(await refusal()).toMatch(/Deleted projects and schemas still hold 7\.\d MiB.* restore it, delete its configs/);
+  expect(await refusal()).not.toContain(large.name);
+
+  await post(pathOf('restore')).expect(200);
+  for (const key of keysOf(8)) {
+    const items = [{ projectId: large.id, key, operation: 'delete' }];
+    await post('/v1/changesets', { title: 'Delete', items }).expect(201);
+  }
+  await world.asAdmin('delete', `/v1/projects/${large.id}`).expect(204);
+  await createInOther().expect(201);
+});

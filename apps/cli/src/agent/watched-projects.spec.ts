@@ -144,3 +144,35 @@ it("keeps a node's verdict on a Spring request during an outage, and until the l
     await node.close();
   }
 });
+
+it('warns once about each deletion of a required config, and not about an optional one', async () => {
+  const apiKeyFile = join(folder, 'key');
+  writeFileSync(apiKeyFile, 'cfg_any');
+  const node = await ScriptedNode.start({ a: 1, b: 1, extra: 1 });
+  const warnings: string[] = [];
+  const settings = { app: 'shop', instance: undefined, cacheDir: undefined, tls: {}, once: false, waitMs: 1 };
+  let onChange = (): void => undefined;
+  const projects = new WatchedProjects(
+    { ...settings, projects: [{ urls: [node.url], apiKeyFile, keys: ['a', 'b', 'extra'], optionalKeys: ['extra'] }] },
+    new AgentLog('text', (line) => void warnings.push(line), 'warning'),
+    () => onChange(),
+  );
+  const warningsAfter = async (values: Readonly<Record<string, unknown>>): Promise<readonly string[]> => {
+    const changed = Promise.withResolvers<void>();
+    onChange = changed.resolve;
+    node.change(values);
+    await changed.promise;
+    return warnings.splice(0);
+  };
+  try {
+    await projects.connect(new AbortController().signal);
+    const deleted = [expect.stringContaining('The required config b was deleted.')];
+    expect(await warningsAfter({ b: undefined, extra: undefined })).toEqual(deleted);
+    expect(await warningsAfter({ a: 2 })).toEqual([]);
+    expect(await warningsAfter({ b: 2 })).toEqual([]);
+    expect(await warningsAfter({ b: undefined })).toEqual(deleted);
+  } finally {
+    await projects.close();
+    await node.close();
+  }
+});

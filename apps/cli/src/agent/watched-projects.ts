@@ -446,6 +446,17 @@ export class WatchedProjects implements AgentValues {
       `Waiting for the config ${key}, which does not exist. Correct --keys, or add --optional-keys ${key} to go on without it.`;
     const absentKeys = this.#missingKeys.filter((key) => !existingKeys.has(key));
     this.log.warnIfNew('missing configs', absentKeys.map(describe));
+    this.#warnAboutDeletedKeys(existingKeys);
+  }
+
+  #warnAboutDeletedKeys(existingKeys: ReadonlySet<string>): void {
+    const deletedKeys = findAwaitedKeys(this.settings)
+      .filter((key) => !existingKeys.has(key) && !this.#missingKeys.includes(key))
+      // The deletion of a config that supplies variables is logged as a rejection.
+      .filter((key) => !this.#accepted.checkedKeys.has(key));
+    const describe = (key: string): string =>
+      `The required config ${key} was deleted. Restore it, or add --optional-keys ${key} if the service can run without it.`;
+    this.log.warnIfNew('deleted configs', deletedKeys.map(describe));
   }
 
   #warnAboutDuplicateKeys(): void {

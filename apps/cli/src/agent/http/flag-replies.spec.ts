@@ -120,6 +120,16 @@ describe('flags for some users at the OFREP endpoint', () => {
     expect(await response.json()).toMatchObject({ value });
   });
 
+  it.each(['42.0', '4.2e1', '1.5', '{"id":42}', '[42]', 'true'])('reject the targeting key %s', async (key) => {
+    const request = { method: 'POST', body: `{"context":{"targetingKey":${key}}}` };
+    const url = `http://${port.address}${flags}`;
+    for (const path of ['/numeric', '']) {
+      const response = await fetch(url + path, request);
+      expect([response.status, await response.json()]).toMatchObject([400, { errorCode: 'INVALID_CONTEXT' }]);
+    }
+    expect(await (await fetch(`${url}/flags/off`, request)).json()).toMatchObject({ reason: 'STATIC' });
+  });
+
   it('have a bulk ETag that depends on the targeting key', async () => {
     const headers = { 'If-None-Match': (await post('', 'acme')).headers.get('etag') };
     expect((await post('', 'acme', headers)).status).toBe(304);

@@ -26,8 +26,8 @@ import { RequestError } from './request-error';
  */
 
 export interface FlagContext {
-  /** Empty if the request has none. */
-  readonly targetingKey: string;
+  /** Empty if the request has none, and undefined if it has one that is not usable as an ID. */
+  readonly targetingKey: string | undefined;
   readonly onMalformed: (flag: string) => void;
   readonly parsedConfigs: ParsedConfigs;
 }
@@ -83,9 +83,14 @@ function evaluateTargeted(config: FlagConfig, name: string, value: JsonValue, co
   const { parsed, version, isCandidate } = config;
   const flag = parsed.flagOf(value);
   if (!flag) context.onMalformed(name);
-  const { isOn, reason } = evaluateFlag(flag, name, context.targetingKey);
+  const { isOn, reason } = evaluateFlag(flag, name, requireId(context));
   const metadata = { ...(version !== null && { version }), ...(isCandidate && { isCandidate }) };
   return { value: isOn, reason, variant: isOn ? 'on' : 'off', metadata };
+}
+
+/** An unusable ID would match no `deny` list, and so turn a flag on for a user who is denied. */
+function requireId({ targetingKey }: FlagContext): string {
+  return targetingKey ?? fail(400, 'validation-failed', 'The targetingKey must be a string, or an integer such as 42.');
 }
 
 const plusToSpace = (tokens: readonly string[]): readonly string[] => tokens.map((token) => token.replaceAll('+', ' '));
@@ -96,7 +101,7 @@ export function flagsReply(values: AgentValues, context: FlagContext): Reply {
   const dependsOnKey = configs.some(({ parsed }) => parsed.mayHaveFlags);
   return {
     etag: etagOf([
-      dependsOnKey ? context.targetingKey : '',
+      dependsOnKey ? requireId(context) : '',
       ...configs.flatMap((config) => [config.key, config.parsed.digest, variantOf(config)]),
     ]),
     body: serializeFlags(configs, context),
@@ -131,6 +136,7 @@ const errorCodes: Partial<Readonly<Record<ProblemCode, string>>> = {
   'malformed-request': 'PARSE_ERROR',
   'not-ready': 'PROVIDER_NOT_READY',
   'payload-too-large': 'INVALID_CONTEXT',
+  'validation-failed': 'INVALID_CONTEXT',
 };
 
 /** Formats an error for OFREP providers. The only 5xx status code that they understand is 500. */

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { type JsonValue, jsonText, parseStored, RawNumber, valueAt } from '@config-guardian/values';
+import { type JsonValue, jsonText, parseStored, valueAt } from '@config-guardian/values';
 import type { AgentValues } from '../agent-values';
 import type { FlagContext } from './flag-replies';
 import { type OpenPort, type PortSettings, openListener, readBody } from './listener';
@@ -57,11 +57,12 @@ function rejectMethod(method: 'GET' | 'POST'): never {
   throw new RequestError(405, 'method-not-allowed', `This path only allows ${allowed}.`, { Allow: allowed });
 }
 
-function targetingKeyOf(body: JsonValue): string {
-  const key = valueAt(body, ['context', 'targetingKey']);
+function targetingKeyOf(body: JsonValue): string | undefined {
+  const key = valueAt(body, ['context', 'targetingKey']) ?? '';
   if (typeof key === 'string') return key;
-  // Providers in dynamic languages pass a numeric ID on as it is.
-  return typeof key === 'number' || key instanceof RawNumber ? jsonText(key) : '';
+  // Providers in dynamic languages pass a numeric ID on as it is. A float may have lost digits.
+  const text = jsonText(key);
+  return /^-?\d+$/.test(text) ? text : undefined;
 }
 
 /** Returns null for an empty body. Numbers keep their digits, because `JSON.parse` would round a 64-bit ID. */

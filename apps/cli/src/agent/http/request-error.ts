@@ -18,6 +18,7 @@ export type ProblemCode =
   | 'request-timeout'
   | 'route-not-found'
   | 'secrets-key-missing'
+  | 'validation-failed'
   // Only on the Consul port, whose errors are plain text without a code.
   | 'upstream-failed';
 

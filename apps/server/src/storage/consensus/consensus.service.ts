@@ -42,7 +42,7 @@ export class ConsensusService {
     private readonly node: ConsensusNode,
     @Inject(CONSENSUS_OPTIONS) options: Pick<ConsensusOptions, 'maxStateBytes'> = {},
   ) {
-    this.budget = new StateBudget(stateBudgetOf(options.maxStateBytes ?? null), () => node.machine.state.bytes);
+    this.budget = new StateBudget(stateBudgetOf(options.maxStateBytes ?? null), () => node.machine.state);
   }
 
   /** The current rows. For a consistent read, await `barrier` first and then read synchronously. */

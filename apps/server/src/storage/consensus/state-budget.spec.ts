@@ -21,20 +21,20 @@ it('counts two bytes for each character of a text that is not ASCII', () => {
 
 describe('StateBudget', () => {
   it('lets a small edit pass in a state that exceeds the budget', () => {
-    const budget = new StateBudget(10_000, () => 50_000);
+    const budget = new StateBudget(10_000, () => ({ bytes: 50_000, deletedBytes: 0 }));
     expect(() => budget.require(256)).not.toThrow();
     expect(() => budget.require(257)).toThrow(tooLarge);
   });
 
   it('lets a rollback use twice the budget, and no more', () => {
-    const budget = new StateBudget(10_000, () => 15_000);
+    const budget = new StateBudget(10_000, () => ({ bytes: 15_000, deletedBytes: 0 }));
     using _reservation = budget.reserve(4_000, { isRollback: true });
     expect(() => budget.require(1_000, { isRollback: true })).not.toThrow();
     expect(() => budget.require(1_001, { isRollback: true })).toThrow(tooLarge);
   });
 
   it('keeps reserved memory from other writes until it is released', () => {
-    const budget = new StateBudget(10_000, () => 4_000);
+    const budget = new StateBudget(10_000, () => ({ bytes: 4_000, deletedBytes: 0 }));
     {
       using reservation = budget.reserve(5_000);
       expect(() => budget.require(2_000)).toThrow(tooLarge);

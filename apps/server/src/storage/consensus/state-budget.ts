@@ -1,5 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
 import { reject } from '../../common/problems/rejected';
+import type { State } from './state/state';
 
 const mebibyte = 1024 ** 2;
 /** The heap that a node needs with an empty state. */
@@ -9,6 +10,8 @@ const heapBytesPerStateByte = 3;
 const minDefaultBytes = 16 * mebibyte;
 /** Smaller edits always pass, so that a full node still lets users turn off a feature. A new row is always larger. */
 const maxSmallEditBytes = 256;
+/** A refusal mentions deleted projects and schemas if they hold at least this share of the budget. */
+const notableDeletedShare = 0.05;
 
 /** A state can be somewhat over its budget, and a node that holds only one copy of it has room for twice the budget. */
 export const restoreLimitOf = (budgetBytes: number): number => 2 * budgetBytes;
@@ -44,13 +47,13 @@ export class StateBudget {
 
   constructor(
     readonly maxBytes: number,
-    private readonly getStateBytes: () => number,
+    private readonly getState: () => Pick<State, 'bytes' | 'deletedBytes'>,
   ) {}
 
   /** Rejects with `state-too-large` unless the state can grow by this much, in addition to the writes in progress. */
   require(growthBytes: number, { isRollback }: BudgetTerms = {}): void {
     const limitBytes = isRollback ? restoreLimitOf(this.maxBytes) : this.maxBytes;
-    const usedBytes = this.getStateBytes() + this.#reservedBytes;
+    const usedBytes = this.getState().bytes + this.#reservedBytes;
     if (growthBytes <= maxSmallEditBytes || usedBytes + growthBytes <= limitBytes) return;
     const growth = growthBytes < mebibyte ? `${Math.ceil(growthBytes / 1024)} KiB` : formatMebibytes(growthBytes);
     const rollbackNote = isRollback ? ' A rollback may use up to twice the budget.' : '';
@@ -58,7 +61,18 @@ export class StateBudget {
       'state-too-large',
       `This write needs at least ${growth} of memory, but the node has already used ${formatMebibytes(usedBytes)} of ` +
         `its budget of ${formatMebibytes(this.maxBytes)}.${rollbackNote} Delete configs that you no longer need, or ` +
-        'ask an operator to give all nodes more memory (see MAX_STATE_BYTES).',
+        'ask an operator to give all nodes more memory (see MAX_STATE_BYTES).' +
+        this.#describeDeletedRows(),
+    );
+  }
+
+  /** Names no project, because the caller may not be allowed to see it. */
+  #describeDeletedRows(): string {
+    const { deletedBytes } = this.getState();
+    if (deletedBytes < notableDeletedShare * this.maxBytes) return '';
+    return (
+      ` Deleted projects and schemas still hold ${formatMebibytes(deletedBytes)}, until 24 hours after their ` +
+      "deletion. To free a project's memory now, restore it, delete its configs, and delete it again."
     );
   }
 

@@ -24,7 +24,9 @@ export interface StateView {
 /** The current rows of every registered table, and their running hash. Changed only through a `Transaction`. */
 export class State implements StateView {
   readonly hash = new RowHash();
+  readonly #hidden: HiddenRows;
   #bytes = 0;
+  #deletedBytes: number | undefined;
   #clusterVersion = 1;
   readonly #tables = new Map<string, Table>();
   readonly #referencesFrom = new Map<string, readonly ReferenceDefinition[]>();
@@ -44,17 +46,32 @@ export class State implements StateView {
         references.filter(({ from }) => from.name === definition.name),
       );
     }
-    const hidden = new HiddenRows(this.#tables, references);
+    this.#hidden = new HiddenRows(this.#tables, references);
     for (const [name, table] of this.#tables) {
       const unfiltered = viewOf(table);
       this.#unfilteredViews.set(name, unfiltered);
-      this.#views.set(name, new VisibleRows(unfiltered, name, hidden));
+      this.#views.set(name, new VisibleRows(unfiltered, name, this.#hidden));
     }
   }
 
   /** The estimated memory of all rows, including soft-deleted ones. `apply` must never depend on it. */
   get bytes(): number {
     return this.#bytes;
+  }
+
+  /** The memory of the budgeted rows of deleted projects and schemas. The first call after a change scans the rows. */
+  get deletedBytes(): number {
+    this.#deletedBytes ??= this.#measureDeletedRows();
+    return this.#deletedBytes;
+  }
+
+  #measureDeletedRows(): number {
+    let bytes = 0;
+    for (const [name, table] of this.#tables) {
+      if (!table.definition.budgeted || !this.#hidden.mayHide(name)) continue;
+      for (const row of table.rows()) if (this.#hidden.isHidden(name, row)) bytes += rowBytes(table.definition, row);
+    }
+    return bytes;
   }
 
   get clusterVersion(): number {
@@ -106,6 +123,7 @@ export class State implements StateView {
   recordChange(table: TableDefinition<object, string>, before: object | undefined, after: object | undefined): void {
     this.hash.change(table, before, after);
     this.#bytes += rowBytes(table, after) - rowBytes(table, before);
+    this.#deletedBytes = undefined;
   }
 }
 
