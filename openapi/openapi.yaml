@@ -21591,6 +21591,10 @@ components:
           nullable: true
           example: 2026-01-31T12:00:00.000Z
           description: When a node last accepted an API key of the project, also from a client that does not identify itself, such as Spring. A node forgets this when it restarts, so null does not prove that the key is unused.
+        apiKeyUsedOn:
+          type: string
+          example: 2026-01-31
+          description: The latest stored day in UTC on which an API key of the project was used. It survives restarts.
       required:
         - instanceCount
         - appCount
@@ -22495,6 +22499,49 @@ components:
         - unreachableNodes
         - startingNodes
         - failingApps
+    ReplacedApiKeyDto:
+      type: object
+      properties:
+        hint:
+          type: string
+          example: QrSt
+          description: The last characters of the key.
+        instanceCount:
+          type: integer
+          description: The connected instances that use the key and identify themselves.
+          format: int64
+        lastUsedAt:
+          type: string
+          format: date-time
+          nullable: true
+          example: 2026-01-31T12:00:00.000Z
+          description: When any client last used the key, or the current time if it has an open stream. A node forgets this when it restarts, and only `lastUsedOn` remains.
+        lastUsedOn:
+          type: string
+          nullable: true
+          example: 2026-01-31
+          description: The day in UTC on which the key was last used, or null if no use is recorded. It is stored within a minute.
+        useRecordedSince:
+          type: string
+          nullable: true
+          example: 2026-01-01
+          description: The day in UTC on which the cluster began to store uses, or null if it has stored none yet. A key without `lastUsedOn` may have been used before then.
+        recentlyUsed:
+          type: boolean
+          description: Whether the key has an open stream or was used within the last hour.
+        expiresAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: The end of the grace period.
+      required:
+        - hint
+        - instanceCount
+        - lastUsedAt
+        - lastUsedOn
+        - useRecordedSince
+        - recentlyUsed
+        - expiresAt
     ListedApiKeyDto:
       type: object
       properties:
@@ -22528,7 +22575,7 @@ components:
           type: string
           nullable: true
           example: 2026-01-31
-          description: The day in UTC on which the key was last used, or null if no use is recorded. It is stored within a minute. For `default`, it includes replaced keys in their grace period.
+          description: The day in UTC on which the key was last used, or null if no use is recorded. It is stored within a minute.
         useRecordedSince:
           type: string
           nullable: true
@@ -22537,6 +22584,11 @@ components:
         recentlyUsed:
           type: boolean
           description: Whether the key has an open stream or was used within the last hour.
+        replacedKeys:
+          description: The earlier default keys that are still in their grace period, newest first. Their use does not count for the current key. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/ReplacedApiKeyDto"
         unmatched:
           description: The patterns in `configs` that match no config.
           type: array

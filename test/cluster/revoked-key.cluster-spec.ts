@@ -48,6 +48,16 @@ async function rotateKey({ admin }: ClusterOfProcesses, { url }: ClusterNode, pr
 const watchAt = (nodes: readonly ClusterNode[], apiKey: string): Promise<EventStream[]> =>
   Promise.all(nodes.map(({ url }) => EventStream.open(`${url}/v1/watch/${apiKey}`)));
 
+/** Only the follower sees the read, so the other nodes know of it only if the follower stores it as it stops. */
+async function expectUseToOutliveFollower(cluster: ClusterOfProcesses): Promise<void> {
+  const { projectId, apiKey } = await aProject(cluster, 'used once');
+  const follower = (await cluster.followers())[0] as ClusterNode;
+  expect(await readResult(follower, apiKey)).toBe(accepted);
+  await follower.stop();
+  const keys = await cluster.admin.do('GET', `/v1/projects/${projectId}/api-keys`);
+  expect(keys['items']).toMatchObject([{ lastUsedAt: null, lastUsedOn: expect.any(String) }]);
+}
+
 describe('an API key on three nodes, one of them with read workers', () => {
   const variablesOf = (id: string): Record<string, string> => (id === 'node-3' ? { READ_WORKERS: '2' } : {});
 
@@ -83,5 +93,7 @@ describe('an API key on three nodes, one of them with read workers', () => {
       expect(await readResults(nodes, apiKey)).toEqual([rejected]);
       for (const stream of streams) await stream.ended();
       expect(await countWorkerReads([cluster.node('node-3')])).toBeGreaterThan(0);
+
+      await expectUseToOutliveFollower(cluster);
     }));
 });

@@ -41,3 +41,17 @@ it('stores the last use of a key that a worker served, and still refuses to revo
   expect(refusal).toMatchObject({ warnings: [{ code: 'key-in-use', message: expect.stringContaining('restart') }] });
   await world.asAdmin('delete', `${path}/api-keys/unused`).expect(204);
 });
+
+it('stores a use that immediately precedes a graceful shutdown', async () => {
+  const world = fixture.world();
+  const project = await world.aProject();
+  const apiKey = await world.anApiKey(project, 'orders');
+  await world.http('get', `/v1/read/${apiKey}`).expect(200);
+  expect(await fixture.node.stop()).toMatchObject({ code: 0 });
+  await fixture.node.start();
+
+  expectProblem(await world.asAdmin('delete', `/v1/projects/${project.id}/api-keys/orders`), 409, 'risky-change');
+  const { body } = await world.asAdmin('get', `/v1/overview?ids=${project.id}`).expect(200);
+  const connections = { apiKeyUsedAt: null, apiKeyUsedOn: expect.any(String) };
+  expect(body.items).toMatchObject([{ environments: [{ connections }] }]);
+});

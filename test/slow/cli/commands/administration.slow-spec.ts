@@ -299,6 +299,22 @@ it('webhook restore says that a paused webhook is still off', async () => {
   expect(await shell.cg('webhook', 'restore', url, '-p', name)).toMatchObject({ code: 0, err: like(/hook is off/) });
 });
 
+it('lists a replaced default key with its own use and its expiry, and protects it from an immediate rotation', async () => {
+  const { name, apiKey } = await world.aProject();
+  await cg('project', 'new-key', name, '--grace', '1h');
+  await world
+    .http('post', '/v1/watch/applied')
+    .set('X-API-Key', apiKey)
+    .send({ app: 'a', instance: 'b', index: 1 })
+    .expect(204);
+  const replaced = { hint: apiKey.slice(-4), instanceCount: 1, recentlyUsed: true, expiresAt: expect.any(String) };
+  expect(JSON.parse(await cg('api-key', 'list', '-p', name, '-o', 'json'))).toMatchObject([
+    { name: 'default', instanceCount: 0, lastUsedOn: null, recentlyUsed: false, replacedKeys: [replaced] },
+  ]);
+  expect(await cg('api-key', 'list', '-p', name)).toMatch(/^default \(replaced\) .* 1 +\d{4}-\S+ +\d{4}-\S+$/m);
+  expect(await shell.cg('project', 'new-key', name)).toMatchObject({ code: 2, err: like(/locks out 1 instance/) });
+});
+
 it('asks for --yes only to revoke the API key that instances use', async () => {
   const { name } = await world.aProject();
   const apiKey = await cg('api-key', 'create', 'web', '--configs', 'web, web-*', '--configs', 'mail', '-p', name);

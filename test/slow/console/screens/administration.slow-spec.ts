@@ -61,12 +61,12 @@ describeConsole('administration in the console', () => {
       if (locksOut) await acceptRisk();
       return [await statusOf(await copyRevealed('API key')), await statusOf(project.apiKey)];
     };
-    const previousKeyNote = page.getByText('The previous key works until');
+    const replacedKeyRow = page.getByRole('row', { name: /default \(replaced\) Expires/ });
     await user.open(`/projects/${project.id}/api-key`);
     expect(await rotate(/^In an hour/)).toEqual([200, 200]);
-    await previousKeyNote.waitFor();
+    await replacedKeyRow.waitFor();
     expect(await rotate(/^Immediately/, { locksOut: true })).toEqual([200, 401]);
-    await previousKeyNote.waitFor({ state: 'detached' });
+    await replacedKeyRow.waitFor({ state: 'detached' });
   });
 
   it('creates an API token that works until it is revoked', async () => {

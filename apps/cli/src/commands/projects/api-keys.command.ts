@@ -14,17 +14,26 @@ export const apiKeyCommand = (): Command =>
     revokeCommand(),
   ]);
 
+type KeyRow = ApiSchemas['ListedApiKeyDto'] & { readonly expiresAt?: string };
+
+const withReplacedKeys = (key: KeyRow): readonly KeyRow[] => [
+  key,
+  ...(key.replacedKeys ?? []).map((replaced) => ({ ...key, ...replaced, name: `${key.name} (replaced)` })),
+];
+
 const listCommand = (): Command =>
   defineCommand('list', 'List the API keys of a project', ['cg api-key list -p shop/production']).action(
     withContext(async ({ api, out, currentProject }) => {
       const { id } = await currentProject();
       const { items, unreachableNodes } = await api.get<ApiSchemas['ApiKeysDto']>(`/v1/projects/${id}/api-keys`);
-      out.list(items, {
+      const isNested = out.format === 'json' || out.format === 'yaml';
+      out.list<KeyRow>(isNested ? items : items.flatMap(withReplacedKeys), {
         NAME: ({ name }) => name,
         CONFIGS: ({ configs }) => configs?.join() ?? '(all)',
         KEY: ({ hint }) => `…${hint}`,
         INSTANCES: ({ instanceCount }) => instanceCount,
         'LAST USED': (key) => (key.recentlyUsed ? key.lastUsedAt : formatLastUse(key)),
+        EXPIRES: ({ expiresAt }) => expiresAt ?? null,
       });
       for (const node of unreachableNodes) out.message(describeUnreachableNode(node));
     }),

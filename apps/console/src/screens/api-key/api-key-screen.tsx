@@ -2,9 +2,10 @@ import { Box, Button, Group, Stack, Text, Title, TextInput } from '@mantine/core
 import { useInputState, useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import { formatCount, formatLastUse } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
+import type { ApiSchemas } from '../../api/client';
 import { Dialog } from '../../ui/dialog';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
@@ -61,11 +62,6 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
   const canManage = access?.permissions.includes('api-key.regenerate') ?? false;
   const [isCreating, createDialog] = useDisclosure();
   const [isRotating, rotateDialog] = useDisclosure();
-  /**
-   * When the previous key expires, after a rotation on this screen. Null if the key has not been rotated here, or if
-   * the previous key expired immediately.
-   */
-  const [previousExpiresAt, setPreviousExpiresAt] = useState<string | null>(null);
   return (
     <Screen
       title="API keys"
@@ -75,36 +71,33 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
         <QueryView query={keys} height={80}>
           {({ items }) => (
             <Table columns={['Name', 'Configs', 'Key', 'Processes', 'Last used']} hasActions>
-              {items.map(
-                ({ name, configs, unmatched, hint, instanceCount, lastUsedAt, recentlyUsed, ...storedUse }) => (
-                  <tr key={name}>
+              {items.map((key) => (
+                <Fragment key={key.name}>
+                  <tr>
                     <td>
-                      <UserText>{name}</UserText>
+                      <UserText>{key.name}</UserText>
                     </td>
                     <td data-label="Configs">
-                      {configs ? <UserText isCode>{configs.join(', ')}</UserText> : 'All'}
-                      {unmatched.length > 0 && <Text size="sm">No config matches {unmatched.join(', ')} yet.</Text>}
+                      {key.configs ? <UserText isCode>{key.configs.join(', ')}</UserText> : 'All'}
+                      {key.unmatched.length > 0 && (
+                        <Text size="sm">No config matches {key.unmatched.join(', ')} yet.</Text>
+                      )}
                     </td>
-                    <td className="col-narrow" data-label="Key">
-                      <span className="code">…{hint}</span>
-                    </td>
-                    <td className="col-narrow" data-label="Processes">
-                      {instanceCount}
-                    </td>
-                    <td className="col-narrow" data-label="Last used">
-                      <Box w="8.25rem" style={{ whiteSpace: 'normal' }}>
-                        {recentlyUsed && lastUsedAt ? <RelativeTime time={lastUsedAt} /> : formatLastUse(storedUse)}
-                      </Box>
-                    </td>
+                    <KeyUseCells apiKey={key} />
                     <td className="col-narrow">
-                      {canManage && name === 'default' && <RowButton label="Rotate key" onClick={rotateDialog.open} />}
-                      {canManage && name !== 'default' && (
-                        <RevokeButton projectId={projectId} name={name} keyUse={{ instanceCount, recentlyUsed }} />
+                      {canManage && key.name === 'default' && (
+                        <RowButton label="Rotate key" onClick={rotateDialog.open} />
+                      )}
+                      {canManage && key.name !== 'default' && (
+                        <RevokeButton projectId={projectId} name={key.name} keyUse={key} />
                       )}
                     </td>
                   </tr>
-                ),
-              )}
+                  {key.replacedKeys?.map((replaced) => (
+                    <ReplacedKeyRow key={replaced.hint + replaced.expiresAt} apiKey={replaced} />
+                  ))}
+                </Fragment>
+              ))}
             </Table>
           )}
         </QueryView>
@@ -113,11 +106,6 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
             {node} did not respond, so its instances are not counted.
           </p>
         ))}
-        {previousExpiresAt !== null && (
-          <Text role="status">
-            The previous key works until <ClockTime time={previousExpiresAt} />.
-          </Text>
-        )}
         {canManage ? (
           <Group>
             <Button variant="default" onClick={createDialog.open}>
@@ -135,14 +123,46 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
       </Stack>
       {isCreating && <CreateKeyDialog projectId={projectId} onClose={createDialog.close} />}
       {isRotating && (
-        <RotateKeyDialog
-          projectId={projectId}
-          keyUse={keys.data?.items[0]}
-          onRotated={setPreviousExpiresAt}
-          onClose={rotateDialog.close}
-        />
+        <RotateKeyDialog projectId={projectId} keyUse={keys.data?.items[0]} onClose={rotateDialog.close} />
       )}
     </Screen>
+  );
+}
+
+type ReplacedKey = ApiSchemas['ReplacedApiKeyDto'];
+
+function KeyUseCells({ apiKey }: { apiKey: Omit<ReplacedKey, 'expiresAt'> }) {
+  const { hint, instanceCount, recentlyUsed, lastUsedAt } = apiKey;
+  return (
+    <>
+      <td className="col-narrow" data-label="Key">
+        <span className="code">…{hint}</span>
+      </td>
+      <td className="col-narrow" data-label="Processes">
+        {instanceCount}
+      </td>
+      <td className="col-narrow" data-label="Last used">
+        <Box w="8.25rem" style={{ whiteSpace: 'normal' }}>
+          {recentlyUsed && lastUsedAt ? <RelativeTime time={lastUsedAt} /> : formatLastUse(apiKey)}
+        </Box>
+      </td>
+    </>
+  );
+}
+
+function ReplacedKeyRow({ apiKey }: { apiKey: ReplacedKey }) {
+  return (
+    <tr>
+      <td>
+        default (replaced)
+        <Text size="sm">
+          Expires <ClockTime time={apiKey.expiresAt} />
+        </Text>
+      </td>
+      <td data-label="Configs">All</td>
+      <KeyUseCells apiKey={apiKey} />
+      <td className="col-narrow" />
+    </tr>
   );
 }
 
@@ -174,11 +194,10 @@ function RevokeButton({ projectId, name, keyUse }: { projectId: string; name: st
 interface RotateKeyDialogProps {
   readonly projectId: string;
   readonly keyUse: KeyUse | undefined;
-  readonly onRotated: (previousExpiresAt: string | null) => void;
   readonly onClose: () => void;
 }
 
-function RotateKeyDialog({ projectId, keyUse, onRotated, onClose }: RotateKeyDialogProps) {
+function RotateKeyDialog({ projectId, keyUse, onClose }: RotateKeyDialogProps) {
   const [gracePeriod, setGracePeriod] = useState('3600');
   const rotate = useChange(
     (gracePeriodSeconds: number, header, query) =>
@@ -188,7 +207,7 @@ function RotateKeyDialog({ projectId, keyUse, onRotated, onClose }: RotateKeyDia
           body: { gracePeriodSeconds },
         }),
       ),
-    { invalidates: [['project', projectId]], onDone: ({ previousKeyExpiresAt }) => onRotated(previousKeyExpiresAt) },
+    { invalidates: [['project', projectId]] },
   );
   if (rotate.data)
     return (

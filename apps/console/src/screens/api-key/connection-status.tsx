@@ -18,7 +18,7 @@ export function ConnectionStatus({ projectId }: { projectId: string }) {
   const otherFailures = useFailuresElsewhere(project);
   if (error) return <ErrorAlert error={error} title="Could not check for connected services" />;
   if (!data) return null;
-  const { instanceCount, apps, appCount, apiKeyUsedAt, unreachableNodes } = data;
+  const { instanceCount, apps, appCount, apiKeyUsedAt, apiKeyUsedOn, unreachableNodes } = data;
   const failingApps = listFailingApps(data, otherFailures);
   const caveat =
     unreachableNodes.length > 0 && ` ${unreachableNodes.join(', ')} did not respond, so services may be missing.`;
@@ -47,11 +47,11 @@ export function ConnectionStatus({ projectId }: { projectId: string }) {
         )}
       </Alert>
     );
-  if (apiKeyUsedAt !== null)
+  if (apiKeyUsedAt || apiKeyUsedOn)
     return (
       <Alert role="status" color="indigo" icon={<Icon name="check" />} title="Your service reached Config Guardian">
-        The API key was used <RelativeTime time={apiKeyUsedAt} />. No SDK or agent is connected. Clients such as Spring
-        and curl get changes when they read again.{caveat}
+        The API key was used {apiKeyUsedAt ? <RelativeTime time={apiKeyUsedAt} /> : `on ${apiKeyUsedOn}`}. No SDK or
+        agent is connected. Clients such as Spring and curl get changes when they read again.{caveat}
       </Alert>
     );
   return (

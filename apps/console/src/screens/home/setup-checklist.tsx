@@ -49,7 +49,7 @@ export function SetupChecklist({ projectId = '' }: { projectId: string | undefin
   });
   const [firstConfig, secondConfig] = configs.data ?? [];
   const configError = addSample.error ?? configs.error;
-  const hasConnected = Boolean(connections?.apiKeyUsedAt);
+  const hasConnected = Boolean(connections?.apiKeyUsedAt ?? connections?.apiKeyUsedOn);
   const apiKey = created?.id === projectId ? created.apiKey : undefined;
   return (
     <ol className="setup">

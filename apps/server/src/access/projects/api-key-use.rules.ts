@@ -16,13 +16,24 @@ export const findApiKey = (state: StateView, hash: string): ApiKeyEntity | Named
 export const lastUsedOnOf = (state: StateView, hash: string): string | undefined =>
   state.of(apiKeyUses).get(hash)?.lastUsedOn;
 
-/** Lists the stored days of the keys with this name. The name `default` includes replaced keys in their grace period. */
-export function storedDaysOfUse(state: StateView, projectId: string, name: string): readonly string[] {
-  const keys =
-    name === defaultKeyName
-      ? [...state.of(apiKeys).list('byProject', [projectId])]
-      : [state.of(namedApiKeys).find('name', projectId, name)];
-  return keys.flatMap((key) => (key && lastUsedOnOf(state, key.hash)) ?? []);
+/** Lists the valid keys with this name, newest first. Only `default` can have several, during a grace period. */
+export function keysNamed(
+  state: StateView,
+  projectId: string,
+  name: string,
+): readonly Pick<ApiKeyEntity, 'hash' | 'hint' | 'expiresAt'>[] {
+  if (name === defaultKeyName)
+    return [...state.of(apiKeys).list('byProject', [projectId])].sort(
+      (a, b) => Date.parse(b.createdAt) - Date.parse(a.createdAt),
+    );
+  const key = state.of(namedApiKeys).find('name', projectId, name);
+  return key ? [{ hash: key.hash, hint: key.hint, expiresAt: null }] : [];
+}
+
+/** Returns the latest stored day on which any key of the project was used. */
+export function projectLastUsedOn(state: StateView, projectId: string): string | undefined {
+  const days = Array.from(state.of(apiKeyUses).list('byProject', [projectId]), ({ lastUsedOn }) => lastUsedOn);
+  return days.sort().at(-1);
 }
 
 /** Returns the day on which the cluster first stored a use of any key. */

@@ -1,5 +1,5 @@
 import { aMachineWithMembers, asRoot } from '../../../../../test/support/access/members';
-import { lastUsedOnOf, storedDaysOfUse, storingApiKeyUses, trackingStartOf } from './api-key-use.rules';
+import { keysNamed, lastUsedOnOf, storingApiKeyUses, trackingStartOf } from './api-key-use.rules';
 import { recordApiKeyUse } from './commands/record-api-key-use.command';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { apiKeyUses } from './projects.table';
@@ -33,13 +33,13 @@ it('remembers since when uses are stored', () => {
   expect(trackingStartOf(state)).toBe('2026-06-01');
 });
 
-it('counts a replaced key for its name until it is revoked, and then deletes its use', () => {
+it('lists a replaced key under its name until it is revoked, and then deletes its use', () => {
   const { state, record, rotate } = aProject();
   record('shop-key', '2026-06-01');
   rotate('second-key', 60_000);
-  expect(storedDaysOfUse(state, 'shop', 'default')).toEqual(['2026-06-01']);
+  expect(keysNamed(state, 'shop', 'default')).toHaveLength(2);
   rotate('third-key', 0);
-  expect(storedDaysOfUse(state, 'shop', 'default')).toEqual([]);
+  expect(keysNamed(state, 'shop', 'default')).toMatchObject([{ hash: 'third-key' }]);
   record('third-key', '2026-06-02');
   record('second-key', '2026-06-02');
   expect(Array.from(state.of(apiKeyUses).all(), ({ hash }) => hash)).toEqual(['third-key']);

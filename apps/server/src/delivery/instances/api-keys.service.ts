@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { createWarning, formatCount } from '@config-guardian/values';
 import type { Warning } from '@config-guardian/values';
 import { defaultKeyName } from '../../access/projects/api-key-grant';
-import { storedDaysOfUse, trackingStartOf } from '../../access/projects/api-key-use.rules';
+import { keysNamed, lastUsedOnOf, trackingStartOf } from '../../access/projects/api-key-use.rules';
 import type { RegenerateApiKeyDto, RegeneratedApiKeyDto } from '../../access/projects/projects.dto';
 import { ProjectsService } from '../../access/projects/projects.service';
 import type { RequestContext } from '../../common/http/request-context';
@@ -10,12 +10,14 @@ import { WarningReport } from '../../common/http/warning-report';
 import type { WarningsQuery } from '../../common/http/warnings.dto';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { lastUseOf, mayHaveForgottenRecentUse } from './connections.rules';
-import type { ApiKeysDto } from './instances.dto';
+import { isSameKey, lastUseOf, mayHaveForgottenRecentUse } from './connections.rules';
+import type { TrackedApiKey } from './connections.rules';
+import type { ApiKeysDto, UsedApiKeyDto } from './instances.dto';
 import { countDistinctInstances } from './instance';
 import { InstancesService } from './instances.service';
 
 type Clients = Awaited<ReturnType<InstancesService['listWithKeyUses']>>;
+type KeyUse = Omit<UsedApiKeyDto, 'hint'>;
 
 /** Lists API keys with their use on all nodes, and refuses to revoke one in use unless the request accepts that. */
 @Injectable()
@@ -27,21 +29,23 @@ export class ApiKeysService {
   ) {}
 
   async list(projectId: string): Promise<ApiKeysDto> {
-    return this.#describeKeys(projectId, await this.instances.listWithKeyUses(projectId));
-  }
-
-  #describeKeys(projectId: string, clients: Clients): ApiKeysDto {
-    const { state } = this.consensus;
-    const { items: instances, unreachableNodes, startingNodes, apiKeyUses } = clients;
-    const connected = instances.filter(({ lost, refused }) => !lost && !refused);
-    const items = this.projects.listApiKeys(projectId).map((key) => ({
-      ...key,
-      instanceCount: countDistinctInstances(connected.filter(({ apiKeyName }) => apiKeyName === key.name)),
-      ...lastUseOf(key.name, apiKeyUses, storedDaysOfUse(state, projectId, key.name), Date.now()),
-      useRecordedSince: trackingStartOf(state) ?? null,
-      unmatched: key.configs?.filter((pattern) => !this.#matchesConfig(projectId, pattern)) ?? [],
-    }));
-    return { items, unreachableNodes, startingNodes };
+    const clients = await this.instances.listWithKeyUses(projectId);
+    const items = this.projects.listApiKeys(projectId).map((listed) => {
+      const keys = this.#findKeys(projectId, listed.name);
+      const currentKeys = keys.filter(({ expiresAt }) => expiresAt === null);
+      const replacedKeys = keys.flatMap((key) =>
+        key.expiresAt === null
+          ? []
+          : { hint: key.hint, expiresAt: key.expiresAt, ...this.#describeUse([key], clients) },
+      );
+      return {
+        ...listed,
+        ...this.#describeUse(currentKeys, clients),
+        ...(replacedKeys.length > 0 && { replacedKeys }),
+        unmatched: listed.configs?.filter((pattern) => !this.#matchesConfig(projectId, pattern)) ?? [],
+      };
+    });
+    return { items, unreachableNodes: clients.unreachableNodes, startingNodes: clients.startingNodes };
   }
 
   async regenerate(
@@ -69,8 +73,26 @@ export class ApiKeysService {
     // A leaked key is revoked without waiting for other nodes, and a retry gets its first outcome.
     if (query.accept?.includes('key-in-use') || this.consensus.findStoredOutcome(context)) return;
     const clients = await this.instances.listWithKeyUses(projectId);
-    const keys = this.#describeKeys(projectId, clients);
-    new WarningReport(query).record(findRevocationRisks(projectId, name, keys, clients.apiKeyUsesSinceMs));
+    // A rotation without a grace period also revokes the replaced keys.
+    const keys = this.#findKeys(projectId, name);
+    if (keys.length === 0) return;
+    new WarningReport(query).record(findRevocationRisks(projectId, name, this.#describeUse(keys, clients), clients));
+  }
+
+  #findKeys(projectId: string, name: string) {
+    const { state } = this.consensus;
+    return keysNamed(state, projectId, name).map((key) => ({ ...key, name, storedDay: lastUsedOnOf(state, key.hash) }));
+  }
+
+  #describeUse(keys: readonly TrackedApiKey[], { connected, apiKeyUses }: Clients): KeyUse {
+    const instances = connected.filter(({ apiKeyName = defaultKeyName, apiKeyHash }) =>
+      keys.some((key) => isSameKey(key, apiKeyName, apiKeyHash)),
+    );
+    return {
+      instanceCount: countDistinctInstances(instances),
+      ...lastUseOf(keys, apiKeyUses, Date.now()),
+      useRecordedSince: trackingStartOf(this.consensus.state) ?? null,
+    };
   }
 
   #matchesConfig(projectId: string, pattern: string): boolean {
@@ -85,11 +107,9 @@ export class ApiKeysService {
 function findRevocationRisks(
   projectId: string,
   name: string,
-  keys: ApiKeysDto,
-  lastStartMs: number,
+  key: KeyUse,
+  { unreachableNodes, apiKeyUsesSinceMs: lastStartMs }: Clients,
 ): readonly Warning[] {
-  const key = keys.items.find((item) => item.name === name);
-  if (!key) return [];
   const risk = (message: string): readonly Warning[] => [createWarning('key-in-use', { projectId }, message)];
   if (key.instanceCount > 0)
     return risk(`This locks out ${formatCount(key.instanceCount, 'instance')} with the API key ${name}.`);
@@ -100,7 +120,7 @@ function findRevocationRisks(
       `A client used the API key ${name} on ${key.lastUsedOn}. That may have been within the last hour, ` +
         'because nodes forget the time when they restart.',
     );
-  if (keys.unreachableNodes.length > 0)
-    return risk(`Clients of the unreachable node ${keys.unreachableNodes.join(', ')} may use the API key ${name}.`);
+  if (unreachableNodes.length > 0)
+    return risk(`Clients of the unreachable node ${unreachableNodes.join(', ')} may use the API key ${name}.`);
   return [];
 }

@@ -42,19 +42,27 @@ describe('the connections of a project', () => {
   });
 });
 
+const aKey = (name: string, storedDay?: string) => ({ name, hash: `${name}-hash`, storedDay });
+
 it('counts an API key as recently used for an hour after its last use on any node', () => {
   const uses = [2_000, 1_000].map((usedAtMs) => ({ name: 'orders', usedAtMs }));
   const lastUsedAt = '1970-01-01T00:00:02.000Z';
   const lastUsedOn = '1970-01-01';
-  expect(lastUseOf('orders', uses, [], 3_601_999)).toEqual({ lastUsedAt, lastUsedOn, recentlyUsed: true });
-  expect(lastUseOf('orders', uses, [], 3_602_000)).toEqual({ lastUsedAt, lastUsedOn, recentlyUsed: false });
-  expect(lastUseOf('billing', uses, [], 2_000)).toEqual({ lastUsedAt: null, lastUsedOn: null, recentlyUsed: false });
+  expect(lastUseOf([aKey('orders')], uses, 3_601_999)).toEqual({ lastUsedAt, lastUsedOn, recentlyUsed: true });
+  expect(lastUseOf([aKey('orders')], uses, 3_602_000)).toEqual({ lastUsedAt, lastUsedOn, recentlyUsed: false });
+  expect(lastUseOf([aKey('billing')], uses, 2_000)).toEqual({
+    lastUsedAt: null,
+    lastUsedOn: null,
+    recentlyUsed: false,
+  });
 });
 
 it('takes the day of the last use from the nodes or the stored days, whichever is later', () => {
   const uses = [{ name: 'orders', usedAtMs: Date.parse('2026-06-02T12:00Z') }];
-  expect(lastUseOf('orders', uses, ['2026-06-01'], 0).lastUsedOn).toBe('2026-06-02');
-  expect(lastUseOf('orders', uses, ['2026-06-03', '2026-06-01'], 0).lastUsedOn).toBe('2026-06-03');
+  expect(lastUseOf([aKey('orders', '2026-06-01')], uses, 0).lastUsedOn).toBe('2026-06-02');
+  expect(lastUseOf([aKey('orders', '2026-06-03'), aKey('orders', '2026-06-01')], uses, 0).lastUsedOn).toBe(
+    '2026-06-03',
+  );
 });
 
 it.each([

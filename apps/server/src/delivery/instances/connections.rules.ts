@@ -26,6 +26,8 @@ export interface NodeConnections {
 /** When one node last saw a valid API key. Sent between nodes. */
 export interface ApiKeyUse {
   readonly name: string;
+  /** Absent at nodes of release 0.9.0. */
+  readonly hash?: string;
   readonly usedAtMs: number;
 }
 
@@ -77,9 +79,23 @@ export function mergeConnections(views: readonly NodeConnections[]) {
   };
 }
 
-/** Combines what all nodes know about the API key with this name, and the stored days of its use. */
-export function lastUseOf(name: string, uses: readonly ApiKeyUse[], storedDays: readonly string[], nowMs: number) {
-  const times = uses.filter((use) => use.name === name).map(({ usedAtMs }) => usedAtMs);
+/** A valid API key, with the stored day of its last use. */
+export interface TrackedApiKey {
+  readonly name: string;
+  readonly hash: string;
+  readonly storedDay: string | undefined;
+}
+
+/** A client whose node reports no hash counts for every key with its name, so that no key in use looks unused. */
+export const isSameKey = (key: TrackedApiKey, name: string, hash: string | undefined): boolean =>
+  hash === undefined ? name === key.name : hash === key.hash;
+
+/** Returns the last use of any of these keys, from what all nodes remember and what is stored. */
+export function lastUseOf(keys: readonly TrackedApiKey[], uses: readonly ApiKeyUse[], nowMs: number) {
+  const times = uses
+    .filter(({ name, hash }) => keys.some((key) => isSameKey(key, name, hash)))
+    .map(({ usedAtMs }) => usedAtMs);
+  const storedDays = keys.flatMap(({ storedDay }) => storedDay ?? []);
   const lastUsedOn = [...storedDays, ...times.map(utcDayOf)].sort().at(-1) ?? null;
   if (times.length === 0) return { lastUsedAt: null, lastUsedOn, recentlyUsed: false };
   const latestMs = Math.max(...times);

@@ -188,6 +188,7 @@ export class InstanceRegistry {
         client,
         sdk,
         apiKeyName: entry.grant?.name,
+        apiKeyHash: entry.grant?.apiKeyHash,
         connectedSince,
         appliedIndex,
         presence,

@@ -35,6 +35,8 @@ export interface SeenInstance extends InstanceIdentity {
   readonly sdk: string;
   /** Absent at nodes that know only the default key. */
   readonly apiKeyName?: string | undefined;
+  /** Tells the default key from a replaced one. Absent at nodes of release 0.9.0. */
+  readonly apiKeyHash?: string | undefined;
   readonly connectedSince: string;
   /** The log index up to which the instance has applied all changes. 0 before its first report. */
   readonly appliedIndex: number;

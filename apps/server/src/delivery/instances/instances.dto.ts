@@ -1,5 +1,5 @@
 import { applyDecorators } from '@nestjs/common';
-import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional, IntersectionType, PickType } from '@nestjs/swagger';
 import {
   ArrayMaxSize,
   IsArray,
@@ -336,7 +336,7 @@ export class InstancesDto {
   readonly expectedRestarts?: readonly ExpectedRestartDto[];
 }
 
-class ListedApiKeyDto extends ApiKeyDto {
+export class UsedApiKeyDto extends PickType(ApiKeyDto, ['hint']) {
   @ApiProperty({ type: 'integer', description: 'The connected instances that use the key and identify themselves.' })
   readonly instanceCount: number;
 
@@ -356,8 +356,7 @@ class ListedApiKeyDto extends ApiKeyDto {
     nullable: true,
     example: '2026-01-31',
     description:
-      'The day in UTC on which the key was last used, or null if no use is recorded. It is stored within a minute. ' +
-      'For `default`, it includes replaced keys in their grace period.',
+      'The day in UTC on which the key was last used, or null if no use is recorded. It is stored within a minute.',
   })
   readonly lastUsedOn: string | null;
 
@@ -373,6 +372,25 @@ class ListedApiKeyDto extends ApiKeyDto {
 
   @ApiProperty({ description: 'Whether the key has an open stream or was used within the last hour.' })
   readonly recentlyUsed: boolean;
+}
+
+class ReplacedApiKeyDto extends UsedApiKeyDto {
+  @ApiProperty({
+    format: 'date-time',
+    example: '2026-01-31T12:00:00.000Z',
+    description: 'The end of the grace period.',
+  })
+  readonly expiresAt: string;
+}
+
+class ListedApiKeyDto extends IntersectionType(ApiKeyDto, UsedApiKeyDto) {
+  @ApiPropertyOptional({
+    type: [ReplacedApiKeyDto],
+    description:
+      'The earlier default keys that are still in their grace period, newest first. Their use does not count for ' +
+      'the current key. Absent if there are none.',
+  })
+  readonly replacedKeys?: readonly ReplacedApiKeyDto[];
 
   @ApiProperty({ type: [String], description: 'The patterns in `configs` that match no config.' })
   readonly unmatched: readonly string[];
@@ -428,4 +446,10 @@ export class ConnectionsDto {
       'Spring. A node forgets this when it restarts, so null does not prove that the key is unused.',
   })
   readonly apiKeyUsedAt: string | null;
+
+  @ApiPropertyOptional({
+    example: '2026-01-31',
+    description: 'The latest stored day in UTC on which an API key of the project was used. It survives restarts.',
+  })
+  readonly apiKeyUsedOn?: string;
 }

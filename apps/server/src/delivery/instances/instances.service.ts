@@ -8,6 +8,7 @@ import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
 import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
 import { defaultKeyName } from '../../access/projects/api-key-grant';
+import { projectLastUsedOn } from '../../access/projects/api-key-use.rules';
 import { ApiKeys } from '../../access/projects/api-keys';
 import { requireProject } from '../../access/projects/project.rules';
 import { ApiKeyUsage } from '../read/api-key-usage';
@@ -277,7 +278,7 @@ export class InstancesService implements OnModuleInit {
   async listWithKeyUses(projectId: string) {
     const { views, unreachable } = await this.#collect({ projectId });
     return {
-      items: mergeViews(projectId, views).items,
+      connected: mergeProcesses(views).filter(({ presence }) => presence === 'streaming' || presence === 'polling'),
       unreachableNodes: unreachable,
       startingNodes: findStartingNodes(views),
       apiKeyUses: views.flatMap(([, view]) => view.apiKeyUses),
@@ -316,6 +317,7 @@ export class InstancesService implements OnModuleInit {
     return {
       connectionsOf: (projectId: string): ConnectionsDto => ({
         ...mergeConnections(views.flatMap((view) => view[projectId] ?? [])),
+        ...this.#describeStoredKeyUse(projectId),
         failingApps: this.#failingAppsOf(projectId),
         workingApps: working[projectId] ?? [],
         ...toUncountedField(uncounted[projectId]),
@@ -329,6 +331,11 @@ export class InstancesService implements OnModuleInit {
     };
   }
 
+  #describeStoredKeyUse(projectId: string): Pick<ConnectionsDto, 'apiKeyUsedOn'> {
+    const apiKeyUsedOn = projectLastUsedOn(this.consensus.state, projectId);
+    return apiKeyUsedOn === undefined ? {} : { apiKeyUsedOn };
+  }
+
   #summarizeLocal({ projectIds }: SummaryRequest): ConnectionsByProject {
     return Object.fromEntries(
       projectIds.map((id) => [id, toNodeConnections(this.#registry.list(id), this.usage.lastUsedAtMs(id))]),
@@ -338,7 +345,7 @@ export class InstancesService implements OnModuleInit {
   #listLocal({ projectId, key, keys, consumers = [] }: ListRequest): NodeInstances {
     const apiKeyUses = this.usage.list(projectId).flatMap(({ apiKeyHash, usedAtMs }) => {
       const grant = this.apiKeys.grantOfHash(apiKeyHash);
-      return grant ? { name: grant.name, usedAtMs } : [];
+      return grant ? { name: grant.name, hash: apiKeyHash, usedAtMs } : [];
     });
     return {
       ...this.#listIn(projectId, key === undefined ? keys : [key]),

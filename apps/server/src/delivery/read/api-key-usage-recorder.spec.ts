@@ -87,3 +87,21 @@ it('waits for the end of a rolling upgrade, and stops at shutdown', async () => 
   await jest.advanceTimersByTimeAsync(minuteMs);
   expect(days()).toEqual(['2026-06-01', undefined]);
 });
+
+it('flushes a use that an attempt in progress lacks', async () => {
+  const { usage, recorder, days } = aNode();
+  usage.record(defaultKey, '');
+  void recorder.store();
+  usage.record(namedKey, '');
+  await recorder.flush();
+  expect(days()).toEqual(['2026-06-01', '2026-06-01']);
+});
+
+it('gives the flush a second, and lets the shutdown continue if that is not enough', async () => {
+  const { usage, recorder, execute, warnings } = aNode();
+  execute.mockRejectedValue(new Rejected('no-leader'));
+  usage.record(defaultKey, '');
+  await recorder.flush();
+  expect(execute).toHaveBeenCalledWith(recordApiKeyUse, expect.anything(), 1_000);
+  expect(warnings()).toHaveLength(1);
+});

@@ -10,6 +10,8 @@ import { ApiKeyUsage } from './api-key-usage';
 /** A use is stored within a minute even if one attempt fails. */
 const intervalMs = 20_000;
 const maxBatchSize = 1_000;
+/** The log waits for pending proposals before it closes, and without a quorum they end only by timing out. */
+const flushTimeoutMs = 1_000;
 
 /**
  * Stores the day on which each API key was last used on this node. It polls, because an open stream uses its key
@@ -40,12 +42,20 @@ export class ApiKeyUsageRecorder implements OnModuleInit, OnModuleDestroy {
   async store(): Promise<void> {
     if (this.#isStoring) return;
     this.#isStoring = true;
+    await this.#tryStore();
+    this.#isStoring = false;
+  }
+
+  /** Stores the remaining uses at shutdown, after the last request. Never rejects. */
+  flush(): Promise<void> {
+    return this.#tryStore(flushTimeoutMs);
+  }
+
+  async #tryStore(timeoutMs?: number): Promise<void> {
     try {
-      await this.#propose(this.#findUnstoredUses());
+      await this.#propose(this.#findUnstoredUses(), timeoutMs);
     } catch (error) {
       this.logger.warn({ err: error }, 'could not record API key usage');
-    } finally {
-      this.#isStoring = false;
     }
   }
 
@@ -61,10 +71,10 @@ export class ApiKeyUsageRecorder implements OnModuleInit, OnModuleDestroy {
       .filter(({ hash, usedOn }) => usedOn !== this.#proposedDays.get(hash) && findApiKey(state, hash));
   }
 
-  async #propose(uses: readonly DayOfUse[]): Promise<void> {
+  async #propose(uses: readonly DayOfUse[], timeoutMs?: number): Promise<void> {
     for (let start = 0; start < uses.length; start += maxBatchSize) {
       const batch = uses.slice(start, start + maxBatchSize);
-      await this.consensus.executeAsSystem(recordApiKeyUse, { uses: batch });
+      await this.consensus.executeAsSystem(recordApiKeyUse, { uses: batch }, timeoutMs);
       for (const { hash, usedOn } of batch) this.#proposedDays.set(hash, usedOn);
     }
   }

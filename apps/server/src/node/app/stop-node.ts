@@ -7,6 +7,7 @@ import { flushLog } from '../../common/log-destination';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { tryTransferLeadership } from '../../storage/consensus/log/leadership-transfer';
 import { NodeDatabase } from '../../storage/database/node-database';
+import { ApiKeyUsageRecorder } from '../../delivery/read/api-key-usage-recorder';
 import { ReadWorkers } from '../../delivery/read/workers/read-workers';
 import { StoppedNodes } from '../../delivery/instances/stopped-nodes';
 import { Watchers } from '../../delivery/read/watch/watchers';
@@ -53,7 +54,10 @@ export async function stopNode(
     app.get(Watchers, { strict: false }).stop();
     await stopWorkers(app.get(ReadWorkers, { strict: false }), requests, logger);
     await drainRequests(app.getHttpServer(), requests, logger);
-    await app.get(StoppedNodes, { strict: false }).announceStop();
+    await Promise.all([
+      app.get(ApiKeyUsageRecorder, { strict: false }).flush(),
+      app.get(StoppedNodes, { strict: false }).announceStop(),
+    ]);
     await app.close();
   } catch (error) {
     logger.error(`shutdown failed: ${String(error)}`);

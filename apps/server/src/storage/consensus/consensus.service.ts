@@ -236,6 +236,7 @@ export class ConsensusService {
   async executeAsSystem<Payload extends object, Result extends CommandResult>(
     command: CommandDefinition<Payload, Result>,
     payload: Payload,
+    timeoutMs: number = systemTimeoutMs,
   ): Promise<Executed<Result>> {
     this.#requireFloor(command);
     command.admit?.(this.state, payload);
@@ -249,7 +250,7 @@ export class ConsensusService {
       fingerprint: id,
       birthIndex: this.appliedIndex,
     };
-    return this.#propose<Result>(envelope, Deadline.after(systemTimeoutMs), { isBudgeted: false });
+    return this.#propose<Result>(envelope, Deadline.after(timeoutMs), { isBudgeted: false });
   }
 
   /** Leader tasks and requests already wait for the floor. This also stops timers and requests from peers. */
