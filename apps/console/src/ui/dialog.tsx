@@ -2,7 +2,7 @@ import type { ModalProps } from '@mantine/core';
 // oxlint-disable-next-line no-restricted-imports -- This is the wrapper that everything else uses.
 import { Modal } from '@mantine/core';
 import type { FocusEvent, KeyboardEvent, MouseEvent, SyntheticEvent } from 'react';
-import { useEffect, useMemo } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { Action } from '../api/actions';
 import { runningActions } from '../api/actions';
 import { useSubject } from '../api/subject';
@@ -30,12 +30,17 @@ export function Dialog({ opened = true, showsCredential = false, isStacked = fal
     return () => void dialogLocks.delete(isLocked);
   });
   useEffect(() => (isStacked ? focusTopDialog : undefined), [isStacked]);
+  // A double click can open the dialog or reveal its credential, and then land on whatever has appeared there.
+  const hasBeenClicked = useRef(false);
+  useLayoutEffect(() => {
+    hasBeenClicked.current = false;
+  }, [opened, showsCredential]);
 
   const close = (): void => void (!isLocked() && onClose());
   const guardClick = (event: MouseEvent): void => {
-    // The second click of a double click can land on the button that has just appeared below the credential.
-    const isSecondClick = showsCredential && event.detail > 1;
-    if (isRunningNow() || isSecondClick) ignore(event);
+    if (event.detail === 1) hasBeenClicked.current = true;
+    const endsEarlierDoubleClick = event.detail > 1 && !hasBeenClicked.current;
+    if (isRunningNow() || endsEarlierDoubleClick) ignore(event);
   };
   const keepKeysInside = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey) event.stopPropagation();
