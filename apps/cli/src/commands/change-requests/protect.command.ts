@@ -194,9 +194,11 @@ async function setProtection(
 ): Promise<Protection> {
   const { api } = context;
   const current = await api.get<Protection>(protectionPath(project));
-  // The server requires `approvals`, and keeps every other setting that is omitted.
+  // The server keeps `secrets` and `approvers` if they are omitted.
   const body = {
     approvals: current.approvals || 1,
+    undoHours: current.undoHours,
+    emergency: current.emergency,
     ...requested,
     approvers: requested.approvers === false ? [] : requested.approvers,
     ...mode,

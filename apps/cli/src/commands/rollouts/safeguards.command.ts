@@ -189,11 +189,12 @@ async function applyChanges(
   mode: WriteMode,
 ): Promise<Result> {
   if (!hasChanges(changes)) return current;
-  const { stages, checks } = withChanges(current, changes);
+  const { stages, checks, sizeGuard } = withChanges(current, changes);
   return api.change('PUT', `/v1/projects/${id}/safeguards`, {
-    ...(changes.stages !== undefined && { stages }),
-    ...((changes.check ?? changes.removeCheck) && { checks }),
-    sizeGuard: changes.sizeGuard,
+    stages,
+    checks,
+    sizeGuard,
+    // The server keeps this one if it is omitted.
     requireWork: changes.requireWork,
     ...mode,
   });
