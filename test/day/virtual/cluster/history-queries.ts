@@ -88,12 +88,12 @@ const rolloutQueries: readonly KnownQuery[] = [
   { marker: `AND operation = 'delete' LIMIT 1`, answer: () => [] },
   { marker: 'FROM emergency_writes AS emergency', answer: () => [] },
   {
-    marker: 'SELECT index, patch, guards FROM request_items',
-    answer: (tables, [indexes, , key]: [number[], unknown, string]) =>
+    marker: 'SELECT index, key, patch, guards FROM request_items',
+    answer: (tables, [indexes, , keys]: [number[], unknown, string[]]) =>
       tables
         .of(RequestItemEntity)
-        .filter((item) => indexes.includes(item.index) && item.key === key)
-        .map(({ index, patch = null, guards = null }) => ({ index, patch, guards })),
+        .filter((item) => indexes.includes(item.index) && keys.includes(item.key))
+        .map(({ index, key, patch = null, guards = null }) => ({ index, key, patch, guards })),
   },
   {
     marker: 'SELECT item.key, item.content AS candidate',

@@ -19,6 +19,7 @@ import { TurnsModule } from '../../../../apps/server/src/delivery/turns/turns.mo
 import { ProjectCreationModule } from '../../../../apps/server/src/node/project-creation/project-creation.module';
 import { CommandRegistry } from '../../../../apps/server/src/storage/consensus/command.registry';
 import { ConsensusNode } from '../../../../apps/server/src/storage/consensus/consensus-node';
+import { CONSENSUS_OPTIONS } from '../../../../apps/server/src/storage/consensus/consensus.options';
 import { DomainEvents } from '../../../../apps/server/src/storage/consensus/domain-events';
 import { History } from '../../../../apps/server/src/storage/consensus/history';
 import { LeaderTasks } from '../../../../apps/server/src/storage/consensus/leader-tasks';
@@ -73,6 +74,7 @@ export class VirtualNode implements HttpServer {
     this.peers = new Peers(process, findPeer);
     this.container = new Container(modules.providers, [
       [SETTINGS, settings],
+      [CONSENSUS_OPTIONS, settings],
       [PinoLogger, createLogger(process)],
       [CommandRegistry, registry],
       [DomainEvents, events],

@@ -11,6 +11,7 @@ import { Certificates } from '../../common/tls/certificates';
 import { Watermark } from '@config-guardian/raft-node';
 import { StateComparison } from '../cluster/state-comparison';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import type { ReadCounts } from '../../delivery/read/workers/read-counts';
 import { ReadWorkers } from '../../delivery/read/workers/read-workers';
@@ -72,6 +73,7 @@ async function createTestApp(): Promise<NestExpressApplication> {
       StateMetrics,
       WebhookMetrics,
       { provide: ConsensusNode, useValue: node },
+      { provide: ConsensusService, useValue: { budget: { maxBytes: 4_096 } } },
       { provide: PeerNetwork, useValue: { stats: () => ({ refused: { secret: 2 } }) } },
       { provide: StateComparison, useValue: { divergedNodes: ['node-3'] } },
       { provide: Watchers, useValue: { counts: { stream: 5, poll: 2 }, slowClientCloses: 1 } },
@@ -123,6 +125,7 @@ describe('/metrics', () => {
       ['persister_pending_entries', 2],
       ['persister_pending_bytes', 900],
       ['persister_connected', 1],
+      ['state_budget_bytes', 4_096],
       ['state_members_apart', 1],
       ['certificate_expiry_seconds{use="api"}', 5],
       ['certificate_refused{use="api"}', 0],
