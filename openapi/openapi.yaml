@@ -10083,6 +10083,13 @@ paths:
       operationId: getUserLeftovers
       parameters:
         - $ref: "#/components/parameters/userId"
+        - name: teamId
+          required: false
+          in: query
+          description: Only cover the projects and environments in which this team has a role.
+          schema:
+            example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+            type: string
         - $ref: "#/components/parameters/consistency-d8d2e"
         - $ref: "#/components/parameters/maxStaleness"
         - $ref: "#/components/parameters/minIndex-22386"
@@ -10105,7 +10112,11 @@ paths:
         "403":
           $ref: "#/components/responses/forbidden"
         "404":
-          $ref: "#/components/responses/user-not-found"
+          description: "`user-not-found`: User not found. `team-not-found`: Team not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "429":
           $ref: "#/components/responses/rate-limited"
         "500":

@@ -1,5 +1,4 @@
 import type { Command } from 'commander';
-import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
@@ -94,11 +93,13 @@ const removeCommand = (): Command =>
       withContext(async ({ api, out }, name: string, emails: readonly string[]) => {
         const team = await findTeam(api, name);
         const users = await findUsers(api, emails);
-        const { members, roles } = await api.get<TeamDetail>(teamPath(team));
+        const { members } = await api.get<TeamDetail>(teamPath(team));
         await warnAboutBlockedRequests({ api, out }, undefined, async () => {
           for (const { id, email } of users) {
             const wasMember = members.some(({ userId }) => userId === id);
-            const leftovers = wasMember ? await fetchLeftovers(api, id, roles) : undefined;
+            const leftovers = wasMember
+              ? await api.get<Leftovers>(`/v1/users/${id}/leftovers`, { teamId: team.id })
+              : undefined;
             await api.change('DELETE', `${teamPath(team)}/members/${id}`);
             out.message(`${email} ${wasMember ? 'is no longer' : 'was not'} in team ${team.name}.`);
             out.message(describeLeftovers(email, leftovers));
@@ -106,18 +107,6 @@ const removeCommand = (): Command =>
         });
       }),
     );
-
-/** Returns what the user leaves behind in the team's projects. */
-async function fetchLeftovers(api: Api, userId: string, roles: TeamDetail['roles']): Promise<Leftovers> {
-  const all = await api.get<Leftovers>(`/v1/users/${userId}/leftovers`);
-  const isOfTeam = (item: { readonly projectId: string }): boolean =>
-    roles.some(({ projectId }) => projectId === item.projectId);
-  return {
-    apiKeys: all.apiKeys.filter(isOfTeam),
-    webhooks: all.webhooks.filter(isOfTeam),
-    approverLists: all.approverLists.filter(isOfTeam),
-  };
-}
 
 const deleteCommand = (): Command =>
   defineCommand('delete', 'Delete a team that has no role and is no approver', ['cg team delete payments --yes'])

@@ -10,8 +10,6 @@ import type { InputError } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { TimeSlicer } from '../../common/time-slicer';
-import { isCopy } from '../configs/copies/copy.rules';
-import { configs } from '../configs/tables/configs.table';
 import { findReferencingCandidates, findReferencingConfigs } from '../configs/secret-usage';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { encodeKey } from '../../storage/consensus/state/table-definition';
@@ -29,17 +27,10 @@ import type { SecretName, DirectSecretWrite, PutSecret, WrittenSecret } from './
 import { repeatSecret } from './commands/repeat-secret.command';
 import type { Repeatable } from './commands/repeat-secret.command';
 import { rejectNotKept, undoSecretV3 } from './commands/undo-secret.command';
-import { secretNamesIn } from '../secret-values/secret-references';
 import { withRedactedErrors } from '../secret-values/secret-validation';
 import { SecretValues } from '../secret-values/secret-values';
 import type { SecretEntity } from '../secret-values/secret.entity';
-import {
-  hasTemplates,
-  keptValueOf,
-  secretNamePattern,
-  secretOf,
-  secretVersionsOf,
-} from '../secret-values/secret.rules';
+import { keptValueOf, secretNamePattern, secretOf } from '../secret-values/secret.rules';
 import { secrets } from '../secret-values/secrets.table';
 import { FutureUsage } from './future-usage';
 import { pendingRotationsOf } from './pending-rotations.rules';
@@ -48,22 +39,16 @@ import type { Rotation } from './secret-protection.rules';
 import type { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
 import { termsOf } from '../write-gate/write-warnings';
 import { findRotationWarnings } from './rotation-warnings';
+import { ReferenceIndex } from './reference-index';
+import type { SecretUsage } from './reference-index';
 
 const maxValueBytes = 64 * 1024;
-
-interface SecretUsage {
-  /** The keys of configs that reference the secret. */
-  readonly usedBy: string[];
-  /**
-   * The keys of configs whose reference is still plain content, because they were written before the project had
-   * secrets.
-   */
-  readonly namedBy: string[];
-}
 
 /** Lists, sets, rotates and deletes the secrets of a project. */
 @Injectable()
 export class SecretsService {
+  readonly #references = new ReferenceIndex();
+
   constructor(
     private readonly consensus: ConsensusService,
     private readonly values: SecretValues,
@@ -79,7 +64,7 @@ export class SecretsService {
     const rows = [...state.of(secrets).list('byProject', [projectId], { after })].filter(
       ({ sealed }) => sealed !== null,
     );
-    const usage = await this.#findUsage(projectId, rows.slice(0, limit));
+    const usage = await this.#references.of(state, projectId);
     return toPage(
       rows,
       { limit, maxBytes: this.settings.maxResponseBytes },
@@ -208,7 +193,7 @@ export class SecretsService {
     await this.keys.recheckIfNoUsableKey();
     const { result } = await validateAndPropose(this.consensus, command, prepare, context);
     const row = secretOf(this.consensus.state, secret.projectId, secret.name) ?? reject('secret-not-found');
-    const dto = this.#toDto(row, await this.#findUsage(secret.projectId, [row]), context);
+    const dto = this.#toDto(row, await this.#references.of(this.consensus.state, secret.projectId), context);
     return result.isUnchanged ? { ...dto, isUnchanged: true } : dto;
   }
 
@@ -254,21 +239,6 @@ export class SecretsService {
     if (brokenConfigs.length === 0) return;
     const detail = `This value would make the following configs invalid: ${listNames(brokenConfigs)}.`;
     reject('content-invalid', { detail, errors: errors.slice(0, maxListedNames) });
-  }
-
-  /** Finds the referencing configs of each secret in one pass over the project. */
-  async #findUsage(projectId: string, rows: readonly SecretEntity[]): Promise<ReadonlyMap<string, SecretUsage>> {
-    const usage = new Map<string, SecretUsage>(rows.map(({ name }) => [name, { usedBy: [], namedBy: [] }]));
-    if (usage.size === 0) return usage;
-    const slicer = new TimeSlicer();
-    for (const config of [...this.consensus.state.of(configs).list('byProject', [projectId])]) {
-      if (isCopy(config)) continue;
-      const usedVersions = secretVersionsOf(config);
-      for (const name of secretNamesIn(config.content, hasTemplates(config)))
-        usage.get(name)?.[Object.hasOwn(usedVersions, name) ? 'usedBy' : 'namedBy'].push(config.key);
-      if (slicer.isOver) await slicer.next();
-    }
-    return usage;
   }
 
   #toDto(row: SecretEntity, usage: ReadonlyMap<string, SecretUsage>, context: RequestContext): SecretDto {

@@ -9,7 +9,7 @@ import { auditor } from '../../storage/audit/audit.permissions';
 import { AllowManageTokens, Requires } from '../../storage/consensus/access.decorators';
 import { projectRole } from '../../access/roles/roles.permissions';
 import { systemAdmin } from '../../access/users/users.permissions';
-import { AccessReviewQuery, ProjectAccessDto } from './access-review.dto';
+import { AccessReviewQuery, ProjectAccessDto, UserLeftoversQuery } from './access-review.dto';
 import { AccessReviewService } from './access-review.service';
 import { Leftovers } from './leftovers';
 
@@ -46,9 +46,13 @@ export class AccessReviewController {
       'Returns the API keys and webhooks that the user created, which keep working without them, and the lists of ' +
       'approvers that depend on them. Also works for a deleted user. System administrators only.',
   })
-  @Reads(LeftoversDto, { problems: ['forbidden', 'user-not-found'] })
-  getUserLeftovers(@Param('userId') userId: string, @Ctx() context: RequestContext): Promise<LeftoversDto> {
-    return this.leftovers.ofUser(userId, context);
+  @Reads(LeftoversDto, { problems: ['forbidden', 'user-not-found', 'team-not-found'] })
+  getUserLeftovers(
+    @Param('userId') userId: string,
+    @Query() { teamId }: UserLeftoversQuery,
+    @Ctx() context: RequestContext,
+  ): Promise<LeftoversDto> {
+    return this.leftovers.ofUser(userId, context, teamId);
   }
 
   @Get('projects/:projectId/roles/:userId/leftovers')

@@ -21,6 +21,16 @@ export class AccessReviewQuery extends PageQuery {
   readonly project?: string;
 }
 
+export class UserLeftoversQuery {
+  @ApiPropertyOptional({
+    example: '5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41',
+    description: 'Only cover the projects and environments in which this team has a role.',
+  })
+  @IsOptional()
+  @IsNonEmptyStringUpTo(100)
+  readonly teamId?: string;
+}
+
 const accessKinds = ['user', 'group', 'token', 'api-key'] as const;
 const accessPaths = [
   'role',

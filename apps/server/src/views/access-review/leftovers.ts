@@ -5,6 +5,8 @@ import { listedApproversOf, passesApproverList, protectionOf } from '../../acces
 import { memberIdsOf } from '../../access/roles/members.rules';
 import { includesRole, roleIn } from '../../access/roles/role.rules';
 import { isProjectAdmin } from '../../access/roles/roles.permissions';
+import { requireTeam } from '../../access/roles/team.rules';
+import { teamRoles } from '../../access/roles/teams.table';
 import { formerEmailOf } from '../../access/users/deleted-users.rules';
 import { isSuspended } from '../../access/users/suspension.rules';
 import { requireUser } from '../../access/users/user.rules';
@@ -30,11 +32,10 @@ export class Leftovers {
     private readonly history: History,
   ) {}
 
-  ofUser(userId: string, context: RequestContext): Promise<LeftoversDto> {
+  ofUser(userId: string, context: RequestContext, teamId?: string): Promise<LeftoversDto> {
     const { state } = this.consensus;
     if (formerEmailOf(state, userId) === undefined) requireUser(state, userId);
-    // Restoring a deleted project also restores its keys and webhooks.
-    const projectIds = Array.from(state.withDeleted(projects).all(), ({ id }) => id);
+    const projectIds = teamId === undefined ? listAllProjectIds(state) : listProjectIdsOfTeam(state, teamId);
     return this.#find(userId, projectIds, context);
   }
 
@@ -64,6 +65,15 @@ export class Leftovers {
       approverLists: lists.filter((list) => list !== undefined).sort(byProject),
     };
   }
+}
+
+/** Includes deleted projects, because restoring one also restores its keys and webhooks. */
+const listAllProjectIds = (state: StateView): readonly string[] =>
+  Array.from(state.withDeleted(projects).all(), ({ id }) => id);
+
+function listProjectIdsOfTeam(state: StateView, teamId: string): readonly string[] {
+  requireTeam(state, teamId);
+  return Array.from(state.of(teamRoles).list('byTeam', [teamId]), ({ projectId }) => projectId);
 }
 
 function locate(state: StateView, projectId: string): LeftoverLocationDto {
