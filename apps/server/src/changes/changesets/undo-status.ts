@@ -20,10 +20,16 @@ export const restoredBySql = `to_json(CASE WHEN next.version IS NOT NULL
       AND (revision.content IS DISTINCT FROM before.content OR revision.schema_id <> before.schema_id)
     THEN next.mod_index END)`;
 
-/** For each changeset in $1 (log indexes), lists one entry per changed config: its restoration's index, or null. */
-const restorationsSql = `SELECT items.index, json_agg(${restoredBySql}) AS "restoredBy"
-  FROM changeset_items AS items JOIN config_revisions AS revision USING (project_id, key, version)
-  ${joinAdjacentRevisions}
+/**
+ * For each changeset in $1 (log indexes), lists one entry per changed config: its restoration's index, or null. The LIMIT
+ * makes PostgreSQL look up each revision. With a plain join, it can scan the whole history for every page of changesets.
+ */
+const restorationsSql = `SELECT items.index, json_agg(restoration.index) AS "restoredBy"
+  FROM changeset_items AS items, LATERAL (
+    SELECT ${restoredBySql} AS index FROM config_revisions AS revision
+    ${joinAdjacentRevisions}
+    WHERE revision.project_id = items.project_id AND revision.key = items.key AND revision.version = items.version LIMIT 1
+  ) AS restoration
   WHERE items.index = ANY ($1) AND items.version IS DISTINCT FROM items.previous_version
   GROUP BY items.index`;
 
