@@ -41,7 +41,8 @@ async function interfereWithSecondPart(interfere: () => Promise<unknown>) {
   const proxy = createServer((request, response) => {
     const { method, url, headers } = request;
     void buffer(request).then(async (body) => {
-      if (url === '/v1/changesets' && !body.includes('"dryRun":true') && ++changesetCount === 2) await interfere();
+      if (url?.startsWith('/v1/changesets') && !body.includes('"dryRun":true') && ++changesetCount === 2)
+        await interfere();
       forward(`${world.url}${url}`, { method, headers }, (answer) =>
         answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
       ).end(body);

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path/posix';
 import { FormatError } from '../../../files/file-format';
 import { abortCommand, nothingChanged } from '../../../terminal/command-error';
@@ -41,6 +41,7 @@ export class GitFolder {
   /** Returns the reason if there is no usable checkout. Having no git, no repository or no commit is not a failure. */
   static async open(directory: string, onFailure: FailureListener, expand = false): Promise<GitFolder | string> {
     if (!existsSync(directory)) return `${directory} does not exist`;
+    if (!statSync(directory).isDirectory()) return `${directory} is not a directory`;
     const [prefix, head] = await Promise.all([
       runGit(directory, ['rev-parse', '--show-prefix']),
       runGit(directory, ['rev-list', '--timestamp', '--max-count=1', 'HEAD', '--']),
