@@ -31,7 +31,7 @@ export { singleNodeLog } from './formation/formation-plan';
 export type { InitialLog } from './formation/formation-plan';
 export { startIndexOf } from './formation/start-index';
 export { checkCertificateDates } from './transport/certificate-time';
-export { findTlsProblem } from './transport/tls-self-test';
+export { findTlsProblem } from './transport/tls-self-check';
 export { TcpTransport } from './transport/tcp-transport';
 export type { TcpTransportOptions } from './transport/tcp-transport';
 export type * from './transport/transport';
