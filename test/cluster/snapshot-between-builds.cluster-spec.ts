@@ -46,7 +46,12 @@ afterAll(() => rmSync(builds, { recursive: true, force: true }));
 
 /** An undefined entry point is the current build. */
 function exchangeSnapshots(old: string | undefined, next: string | undefined, clusterVersion: number): Promise<void> {
-  const variables = { LOG_LEVEL: 'info', ADMIN_PASSWORD: recordedUsers.admin.password };
+  const release = new Release(previousRelease);
+  const variables = {
+    LOG_LEVEL: 'info',
+    ADMIN_PASSWORD: recordedUsers.admin.password,
+    SECRETS_KEYS: release.secretsKeys ?? '',
+  };
   return withCluster({ size: 1, entryOf: () => old, variables }, async (cluster) => {
     const joining = async (id: string, entry: string | undefined): Promise<ClusterNode> => {
       const node = await cluster.join(id);
@@ -56,7 +61,7 @@ function exchangeSnapshots(old: string | undefined, next: string | undefined, cl
     const [one] = cluster.nodes as [ClusterNode];
     // Writes rows of every kind. From now on a joining node needs a snapshot, because the log has no earlier
     // entries.
-    await new Release(previousRelease).restoreInto(one.url);
+    await release.restoreInto(one.url);
     await cluster.admin.logIn();
     const project = await createProject(cluster.admin, 'snapshots', ['large']);
     const config = { key: 'large', schemaId: project.schemaId, content: {} };
