@@ -91,7 +91,7 @@ export const malformedVectors: readonly FlagVector[] = Object.keys(malformed).ma
 
 export const flagVectors: readonly FlagVector[] = [...wellFormedVectors, ...malformedVectors];
 
-/** What OpenFeature gets for a `$flag` object, from the provider and from the agent. */
+/** The OpenFeature result of a `$flag` object, in the provider and in the agent. */
 export const reasonVectors: readonly (FlagVector & { readonly reason: string })[] = [
   { path: 'flags/disabled', id: 'acme', isOn: false, reason: 'DISABLED' },
   { path: 'flags/listed', id: 'acme', isOn: true, reason: 'TARGETING_MATCH' },

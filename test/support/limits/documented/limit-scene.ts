@@ -47,7 +47,7 @@ export async function createProject({ client }: SmallHeapNode): Promise<Project>
   return { id, apiKey, path: `/v1/projects/${id}` };
 }
 
-/** What one case works with: a node, an empty project, a schema that accepts everything, and `cg`. */
+/** The fixture of one case: a node, an empty project, a schema that accepts everything, and `cg`. */
 export class LimitScene {
   constructor(
     readonly node: SmallHeapNode,
