@@ -31,6 +31,8 @@ interface DeletionDialogProps {
    * webhook may be a secret URL.
    */
   readonly name: string;
+  /** Whether the user has to type the name. That is always so for anything in production. */
+  readonly requiresName?: boolean;
   /** Additional consequences of the deletion. */
   readonly children?: ReactNode;
   /** A custom footer, if there are options other than deleting immediately. */
@@ -57,12 +59,12 @@ export function DeletionDialog({ path, name, children, onClose, ...props }: Dele
 
 type ConfirmationProps = Omit<DeletionDialogProps, 'path' | 'name'> & { readonly preview: DeletionPreview };
 
-function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: ConfirmationProps) {
+function Confirmation({ kind, preview, children, footer, onConfirm, onClose, ...props }: ConfirmationProps) {
   const { name, changeRequests } = preview;
   const [typedName, setTypedName] = useInputState('');
   const { confirm, isRunning } = useConfirmation(onConfirm, onClose);
   const targets = targetsOf(kind, preview);
-  const requiresName = targets.some(isProduction);
+  const requiresName = props.requiresName === true || targets.some(isProduction);
   const isConfirmed = !requiresName || typedName.trim() === name;
   return (
     <Form onSubmit={confirm}>

@@ -2,7 +2,7 @@ import type { QueryKey } from '@tanstack/react-query';
 import { hasCode } from '../api/problem';
 import { queryClient } from '../api/queries';
 import { Subject } from '../api/subject';
-import { notifySuccess, notifyError } from '../ui/notices';
+import { notifySuccess, notifyError, notifyWarning } from '../ui/notices';
 
 /** A deleted resource that can be restored. */
 export interface Restorable {
@@ -10,6 +10,8 @@ export interface Restorable {
   readonly name: string;
   /** The label of the input that asks for another name if the old name is in use. Defaults to `New name`. */
   readonly nameLabel?: string;
+  /** Names anything that the user still has to restore. */
+  readonly caveat?: string;
   /** Sends the restore request, optionally with a new name. */
   readonly restore: (name?: string) => Promise<unknown>;
   /** The query keys to invalidate afterwards. */
@@ -19,9 +21,10 @@ export interface Restorable {
 /** The resource that needs a new name, because its old one has been reused. */
 export const nameConflict = new Subject<Restorable | undefined>(undefined);
 
-export function notifyRestored({ invalidates }: Restorable, name: string): void {
+export function notifyRestored({ invalidates, caveat }: Restorable, name: string): void {
   for (const queryKey of invalidates) void queryClient.invalidateQueries({ queryKey });
-  notifySuccess(`Restored ${name}.`);
+  if (caveat) notifyWarning(`Restored ${name}. ${caveat}`);
+  else notifySuccess(`Restored ${name}.`);
 }
 
 export async function restoreDeleted(deleted: Restorable): Promise<void> {

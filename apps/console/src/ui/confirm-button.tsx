@@ -2,7 +2,7 @@ import type { ButtonProps } from '@mantine/core';
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import type { ReactNode } from 'react';
-import { useLayoutEffect, useRef } from 'react';
+import { useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { ConfirmDialog } from './confirm-dialog';
 
 interface ConfirmButtonProps extends ButtonProps {
@@ -35,13 +35,11 @@ export function ConfirmButton({
   const buttonRef = useRef<HTMLButtonElement>(null);
   // The button often disappears with the item it removes. Move the focus to the content, so that keyboard users do not
   // restart at the top of the page.
-  useLayoutEffect(
-    () => () => {
-      if (document.activeElement === buttonRef.current)
-        document.getElementById('content')?.focus({ preventScroll: true });
-    },
-    [],
-  );
+  const moveFocus = useEffectEvent(() => {
+    if (isOpen || document.activeElement === buttonRef.current)
+      document.getElementById('content')?.focus({ preventScroll: true });
+  });
+  useLayoutEffect(() => () => moveFocus(), []);
   return (
     <>
       <Button

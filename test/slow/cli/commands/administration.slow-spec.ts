@@ -153,7 +153,10 @@ it('project delete previews what it removes, and project restore restores all of
     err: like(/Project ".*" was not found/),
   });
   expect(await cg('project', 'list', '--deleted')).toContain(project.name);
-  await cg('project', 'restore', project.name);
+  expect(await shell.cg('project', 'restore', project.name)).toMatchObject({
+    code: 0,
+    err: like(/It is NOT protected, nor .* run: cg protect .* --all-environments/),
+  });
   const production = `${project.name}/production`;
   expect(await cg('get', 'web#/port', '-p', production)).toBe('7');
 
@@ -166,6 +169,9 @@ it('project delete previews what it removes, and project restore restores all of
   });
   await cg('project', 'restore', production, '--name', 'live');
   expect(await cg('get', 'web#/port', '-p', `${project.name}/live`)).toBe('7');
+
+  await cg('protect', `${project.name}/live`);
+  expect(await shell.cg('project', 'delete', project.name)).toMatchObject({ out: '', err: like(/live is protected/) });
 });
 
 it('schema delete lists the configs that use the schema, and schema restore restores it', async () => {

@@ -41,7 +41,7 @@ describeConsole('deleting in the console', () => {
     await button(`Restore ${name}`).click();
     await page.getByLabel('New name').fill(`${name}-restored`);
     await inDialog('Restore').click();
-    await page.getByText(`Restored ${name}-restored`).waitFor();
+    await page.getByText(`Restored ${name}-restored. It is NOT protected`).waitFor();
     await page
       .getByRole('main')
       .getByRole('link', { name: `${name}-restored` })

@@ -157,6 +157,7 @@ describeConsole('publishing from the console', () => {
     await page.getByText('Choose whether the environments change too').first().waitFor({ state: 'attached' });
     await page.getByLabel('Base and all environments').first().check();
     await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('button', { name: 'Change protection' }).click();
     await page.getByText('Protection updated.').waitFor();
     expect((await world.asAdmin('get', `${production}/protection`)).body.approvals).toBe(1);
   });

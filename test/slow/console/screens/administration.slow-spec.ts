@@ -98,10 +98,15 @@ describeConsole('administration in the console', () => {
     await button(`Edit ${email}`).click();
     await dialog.getByLabel('New password', { exact: true }).fill('another long password');
     await dialog.getByLabel('System administrator').check();
-    await dialog.getByRole('button', { name: 'Save', exact: true }).click();
+    await dialog.getByRole('button', { name: 'Make system administrator' }).click();
     await page.getByText(`Updated ${email}`).waitFor();
     await page.getByRole('row', { name: email }).getByText('system administrator').waitFor();
     expect([(await logIn()).status, (await logIn('another long password')).status]).toEqual([401, 200]);
+    await user.navigate(`/users?q=${world.admin.email}`);
+    await button(`Delete ${world.admin.email}`).click();
+    await dialog.getByText('This is your own account').waitFor();
+    expect(await inDialog('Delete').isDisabled()).toBe(true);
+    await user.navigate(`/users?q=${email}`);
     await confirm(`Delete ${email}`, 'Delete');
     await page.getByText('User deleted').waitFor();
     expect((await logIn('another long password')).status).toBe(401);

@@ -38,16 +38,40 @@ describeConsole('production in the console', () => {
       await page.getByText(`${action} ${email} (deleted)`, { exact: true }).waitFor();
   });
 
-  it('keeps its stricter protection when the base project is protected with all environments', async () => {
+  it("lists what the base project's settings change in each environment, and weakens one only on request", async () => {
     const { page } = user;
-    const path = `/v1/projects/${production.id}/protection`;
-    await world.asAdmin('put', path).send({ approvals: 3 }).expect(200);
-    await user.navigate(`/projects/${base.id}/protection`);
-    await page.getByLabel('Required approvals').first().click();
-    await page.getByRole('option', { name: '1 approval' }).click();
-    await page.getByLabel('Base and all environments').first().check();
-    await page.getByRole('button', { name: 'Save' }).first().click();
-    await page.getByText(/Saved only in base.*production.*stricter than requested/).waitFor();
-    expect((await world.asAdmin('get', path)).body.approvals).toBe(3);
+    const dialog = page.getByRole('dialog');
+    const pathOf = ({ id }: { readonly id: string }): string => `/v1/projects/${id}/protection`;
+    const { body: qa } = await world.asAdmin('post', `/v1/projects/${base.id}/environments`).send({ name: 'qa' });
+    await world.asAdmin('put', pathOf(production)).send({ approvals: 3 }).expect(200);
+    const readAll = () =>
+      Promise.all([base, qa, production].map(async (each) => (await world.asAdmin('get', pathOf(each))).body));
+    async function saveEverywhere(approvals: string, approvers?: string): Promise<void> {
+      await user.open(`/projects/${base.id}/protection`);
+      await page.getByLabel('Required approvals').first().click();
+      await page.getByRole('option', { name: approvals }).click();
+      if (approvers) await page.getByLabel('Approvers').fill(approvers);
+      await page.getByLabel('Base and all environments').first().check();
+      await page.getByRole('button', { name: 'Save' }).first().click();
+    }
+
+    await saveEverywhere('1 approval', 'group:sre');
+    await dialog.getByText('Required approvals: 3 → 1').waitFor();
+    await dialog.getByRole('button', { name: 'Change protection' }).click();
+    await page.getByText('Protection updated.').waitFor();
+    const copied = { approvals: 1, approvers: ['group:sre'] };
+    expect(await readAll()).toMatchObject([copied, copied, { approvals: 3 }]);
+
+    await saveEverywhere('None');
+    await dialog.getByRole('checkbox', { name: 'qa' }).check();
+    await dialog.getByRole('button', { name: 'Remove protection' }).click();
+    await page.getByText('Protection removed.').waitFor();
+    expect(await readAll()).toMatchObject([{ approvals: 0 }, { approvals: 0 }, { approvals: 3 }]);
+
+    await user.navigate(`/projects/${base.id}/settings/delete`);
+    await page.getByRole('button', { name: 'Delete project' }).click();
+    await dialog.getByText('production is protected. A system administrator must remove the protection').waitFor();
+    expect(await dialog.getByRole('textbox').count()).toBe(0);
+    await page.keyboard.press('Escape');
   });
 });

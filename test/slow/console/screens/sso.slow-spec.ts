@@ -57,6 +57,7 @@ describeConsole('console SSO', () => {
     await button('Add', admin.page).click();
     await admin.page.getByRole('button', { name: `Role of group ${group}` }).click();
     await admin.page.getByRole('menuitemradio', { name: /^editor/ }).click();
+    await button('Grant the editor role', admin.page).click();
     await admin.page.getByText(`Group ${group} now has the editor role in base.`).waitFor();
     expect(await admin.a11yViolationsOnAllDevices()).toEqual([]);
 

@@ -4,8 +4,9 @@ import type { Api } from '../../api/api';
 import { defineCommand, defineGroup, parseDurationMs, withContext } from '../shared/command';
 import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
 import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
+import { quoteForShell } from '../../terminal/shell-quoting';
 import { confirmDeletion } from '../deletions/deletion-preview';
-import { formatProtected, warnIfUnprotected } from '../shared/sibling-environments';
+import { formatProtected } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import {
   qualifiedName,
@@ -160,16 +161,18 @@ const restoreCommand = (): Command =>
     .argument('<project>', 'Name or ID, as shown by cg project list --deleted')
     .option('--name <name>', 'New name, if the old one is now in use')
     .action(
-      withContext(async ({ api, out }, projectName: string, { name }: { readonly name?: string }) => {
+      withContext(async ({ api, out, targetFlags }, projectName: string, { name }: { readonly name?: string }) => {
         const deleted = await findDeleted(api, projectName, deletedProjects(api));
         const newName = name && (await resolveNewName(api, deleted, name));
         const restored = await restoreAs<Project>(api, projectPath(deleted), 'name', newName);
         out.object(restored, '');
         out.message(`Restored ${restored.name}.`);
-        // The admin of an environment may have no role in its base project.
-        const projects = restored.parentId ? await api.list<Project>('/v1/projects') : [];
-        const base = projects.find(({ id }) => id === restored.parentId);
-        if (base) warnIfUnprotected({ out }, base, restored);
+        // Only a project without protection can be deleted.
+        const label = quoteForShell(await qualifiedName(api, restored));
+        const scope = restored.parentId === null ? ' --all-environments' : '';
+        out.message(
+          `It is NOT protected${scope && ', nor is any environment of it'}. To require approvals, run: cg protect ${label}${scope}${targetFlags}`,
+        );
       }),
     );
 

@@ -119,16 +119,3 @@ export async function remindToPromote(
       `-p ${quoteForShell(project.name)}`,
   );
 }
-
-/** A restored environment has the settings that it was deleted with, whatever its base project has now. */
-export function warnIfUnprotected(
-  { out }: Pick<Context, 'out'>,
-  base: Project,
-  environment: Pick<Project, 'name' | 'isProtected'>,
-): void {
-  const label = `${base.name}/${environment.name}`;
-  if (base.isProtected && !environment.isProtected)
-    out.message(
-      `${label} is NOT protected, although ${base.name} is. To protect it, run: cg protect ${quoteForShell(label)}`,
-    );
-}

@@ -131,6 +131,8 @@ const deleteCommand = (): Command =>
       withContext(async ({ api, out, targetFlags }, email: string, { yes }: { readonly yes?: true }) => {
         const { id } = await findUser(api, email);
         const names = yes ? '' : (await listTokenNames(api, id)).join(', ');
+        const me = await api.get<ApiSchemas['MeDto']>('/v1/auth/me');
+        if (me.id === id) out.message('This is your own account. Only another system administrator can restore it.');
         const description = `user ${email}${names && ` and permanently revoke their API tokens: ${names}`}`;
         for (const line of await describePendingRequests(api, id)) out.message(line);
         const preview = await confirmDeletion(api, { path: `/v1/users/${id}`, description, kind: 'other', yes });

@@ -11,7 +11,7 @@ const live = { id: 'live', name: 'live', parentId: 'base', environment: 'live' }
 const ada = { userId: 'u1', email: 'ada@example.com', role: 'viewer' };
 const listOf = (...items: readonly object[]) => ({ items, nextCursor: null });
 
-function open(responses: Record<string, unknown> = {}) {
+function open(responses: Record<string, unknown> = {}, current = base) {
   const readsOf = ({ id }: Project) => ({
     [`GET /v1/projects/${id}/permissions`]: { permissions: ['role.change'] },
     [`GET /v1/projects/${id}/roles?limit=200`]: listOf(ada),
@@ -21,7 +21,7 @@ function open(responses: Record<string, unknown> = {}) {
   mockApi({ ...readsOf(base), ...readsOf(live), ...responses });
   const family = {
     name: base.name,
-    current: base,
+    current,
     parent: base,
     accessible: [base, live],
     inaccessible: [],
@@ -50,14 +50,22 @@ describe('the access table', () => {
     login.provider.set(undefined);
   });
 
-  it('continues after a failed write, and reports the partial result as a warning', async () => {
+  it('lists the roles that it raises, continues after a failed write, and reports the partial result', async () => {
     const { click } = open({
       'PATCH /v1/projects/base/roles/u1': problem(403, 'forbidden'),
       'PATCH /v1/projects/live/roles/u1': ada,
     });
     await click(`Set all roles of ${ada.email}`);
     await click(/^editor/, 'menuitemradio');
+    expect((await screen.findByRole('dialog')).textContent).toContain('base viewer → editorlive viewer → editor');
+    await click('Grant the editor role');
     expect(await alertText()).toMatch(/now has the editor role in live. Could not change base: forbidden/i);
+  });
+
+  it('preselects only the environment that it was opened from', async () => {
+    open({}, live);
+    await screen.findByRole('checkbox', { name: 'live', checked: true });
+    screen.getByRole('checkbox', { name: 'base', checked: false });
   });
 
   it('keeps and names an existing role when adding a member', async () => {

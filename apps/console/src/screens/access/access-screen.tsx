@@ -47,7 +47,7 @@ export const FamilyAccess = ({ family }: { family: ProjectFamily }) => (
   <QueryView query={useAccess(family)}>
     {(access) => (
       <>
-        {access.managed.length > 0 && <AddMember access={access} />}
+        {access.managed.length > 0 && <AddMember key={access.current.id} access={access} />}
         <MemberTable access={access} />
         {access.members.some(({ kind }) => kind !== 'user') && (
           <p className="hint">Users also have the roles of their teams and groups, and the highest one applies.</p>

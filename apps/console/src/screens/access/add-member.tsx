@@ -67,7 +67,8 @@ export function AddMember({ access }: { access: Access }) {
   const [text, setText] = useInputState('');
   const [password, setPassword] = useInputState('');
   const [role, setRole] = useState<Role>('viewer');
-  const [projectIds, setProjectIds] = useState(access.managed.map(({ id }) => id));
+  const preselected = access.current.parentId === null ? access.managed : [access.current];
+  const [projectIds, setProjectIds] = useState(preselected.map(({ id }) => id));
   // A pasted name may have invisible surrounding whitespace, and would then match no group.
   const name = kind === 'user' ? text.trim().toLowerCase() : text.trim();
   const isNewUser = useCanCreateAccount(kind === 'user' ? name : '');

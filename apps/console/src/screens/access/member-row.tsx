@@ -9,6 +9,7 @@ import { Icon } from '../../ui/icons';
 import { Leftovers } from '../../ui/leftovers';
 import { TextLink } from '../../ui/links';
 import { MenuButton, MenuItem } from '../../ui/menu-button';
+import { useConfirmDialog } from '../../ui/use-confirm-dialog';
 import { UserText } from '../../ui/user-text';
 import type { Role } from './roles';
 import {
@@ -41,14 +42,39 @@ async function setRole(member: MemberRoles, { projects, role, caveats }: Selecti
   });
 }
 
+const RoleChanges = ({ member, selection }: { member: MemberRoles; selection: Selection }) => (
+  <>
+    <UserText>{labelOf(member)}</UserText> gets more access:
+    <ul className="changes">
+      {selection.projects.map((project) => (
+        <li key={project.id}>
+          <EnvironmentBadge project={project} /> {member.roles.get(project.id)?.role ?? 'no role'} → {selection.role}
+        </li>
+      ))}
+    </ul>
+  </>
+);
+
 /** A member's role in each environment, editable where the current user is an admin. */
 export function MemberRow({ member, access }: { member: MemberRoles; access: Access }) {
   const { accessible, managed, unmanaged, hasEnvironments } = access;
   const change = useAction({ mutationFn: (selection: Selection) => setRole(member, selection) });
+  const { ask, dialog } = useConfirmDialog();
+  const select = (selection: Selection): void => {
+    const rankIn = ({ id }: Project): number => rankOf(member.roles.get(id)?.role);
+    const onConfirm = (): void => change.mutate(selection);
+    if (selection.projects.every((project) => rankIn(project) >= rankOf(selection.role))) onConfirm();
+    else
+      ask({
+        label: `Grant the ${selection.role} role`,
+        message: <RoleChanges {...{ member, selection }} />,
+        onConfirm,
+      });
+  };
   const roleMenu = (projects: readonly Project[], caveats?: readonly string[]) => (
-    <RoleMenu member={member} projects={projects} onSelect={(role) => change.mutate({ projects, role, caveats })} />
+    <RoleMenu member={member} projects={projects} onSelect={(role) => select({ projects, role, caveats })} />
   );
-  const baseRoleMenu = (base: Project) => <BaseRoleMenu {...{ member, access, base }} onSelect={change.mutate} />;
+  const baseRoleMenu = (base: Project) => <BaseRoleMenu {...{ member, access, base }} onSelect={select} />;
   return (
     <tr aria-busy={change.isPending}>
       <td>
@@ -107,6 +133,7 @@ export function MemberRow({ member, access }: { member: MemberRoles; access: Acc
           )}
           {managed.some(({ id }) => member.roles.has(id)) && <RemoveMember member={member} access={access} />}
         </Group>
+        {dialog}
       </td>
     </tr>
   );
@@ -200,7 +227,7 @@ function RemoveMember({ member, access }: { member: MemberRoles; access: Access 
   const untouched = base
     ? []
     : unmanaged.filter((project) => member.roles.has(project.id) || inaccessible.includes(project));
-  const remove = async (): Promise<void> => {
+  const removeRoles = async (): Promise<void> => {
     const outcome = await applyChanges(
       member,
       changes.filter(({ project }) => !base || project === base),
@@ -209,6 +236,7 @@ function RemoveMember({ member, access }: { member: MemberRoles; access: Access 
     const undo = (): void => void revertChanges(member, applied, describeUnmanaged(hidden));
     reportOutcome(member, { ...outcome, applied }, { caveats: describeUnmanaged(untouched), undo });
   };
+  const remove = useAction({ mutationFn: removeRoles });
   const message = (
     <>
       <UserText>{member.name}</UserText> will lose
@@ -240,7 +268,7 @@ function RemoveMember({ member, access }: { member: MemberRoles; access: Access 
       message={message}
       onOpenChange={(isOpen) => isOpen && refresh.mutate()}
       isReady={refresh.isSuccess}
-      onConfirm={() => void remove()}
+      onConfirm={() => remove.mutate()}
     />
   );
 }

@@ -4,15 +4,15 @@ import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { Delegation } from '../../api/delegation';
-import { useAction } from '../../api/actions';
 import { delegationQuery, setDelegation } from '../../api/delegation';
 import { projectPermissionsQuery, projectQuery, queryClient } from '../../api/queries';
 import { CurrentEnvironment } from '../../shell/current-environment';
-import { changeEach, useEnvironments } from '../../shell/use-environments';
+import type { Facts, SettingsPreview } from '../../shell/settings-review';
+import { useEnvironments } from '../../shell/use-environments';
+import { useSaveSettings } from '../../shell/use-save-settings';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
-import { notifySuccess } from '../../ui/notices';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { UserText } from '../../ui/user-text';
@@ -65,6 +65,20 @@ const DelegationSummary = ({ current, isBase }: DelegationSummaryProps) => (
   </dl>
 );
 
+const factsOf = ({ editorsCreateConfigs, adminsCopyProject }: Delegation): Facts => ({
+  'Editors can create configs': editorsCreateConfigs ? 'Yes' : 'No',
+  'Admins can create projects like this one': adminsCopyProject ? 'Yes' : 'No',
+});
+
+async function previewDelegation(projectId: string, edits: Partial<Delegation>): Promise<SettingsPreview> {
+  const current = await queryClient.fetchQuery({ ...delegationQuery(projectId), staleTime: 0 });
+  const next = { ...current, ...edits };
+  const isWeakening = (['editorsCreateConfigs', 'adminsCopyProject'] as const).some(
+    (name) => next[name] && !current[name],
+  );
+  return { before: factsOf(current), after: factsOf(next), isWeakening };
+}
+
 interface DelegationFormProps extends DelegationSummaryProps {
   readonly projectId: string;
   readonly isSystemAdmin: boolean;
@@ -78,19 +92,19 @@ function DelegationForm({ projectId, current, isBase, isSystemAdmin }: Delegatio
   const environments = useEnvironments(projectId);
   const isUnchanged =
     editorsCreateConfigs === current.editorsCreateConfigs && adminsCopyProject === current.adminsCopyProject;
-  const save = useAction({
-    mutationFn: async () => {
-      if (!isUnchanged) await setDelegation(projectId, edits);
-      if (includesEnvironments) await changeEach(environments, ({ id }) => setDelegation(id, { editorsCreateConfigs }));
-    },
-    onSettled: () =>
-      Promise.all(
-        [['project'], ['projects'], ['schemas']].map((queryKey) => queryClient.invalidateQueries({ queryKey })),
-      ),
-    onSuccess: () => notifySuccess('Delegation updated.'),
-  });
+  const save = useSaveSettings(projectId, () => setEdits({}));
+  const editsIn = (id: string): Partial<Delegation> => (id === projectId ? edits : { editorsCreateConfigs });
+  const submit = (): void =>
+    save.submit({
+      label: 'Change delegation',
+      warning: 'This lets members do more.',
+      successMessage: 'Delegation updated.',
+      environments: includesEnvironments ? environments : [],
+      preview: (id) => previewDelegation(id, editsIn(id)),
+      write: (id) => setDelegation(id, editsIn(id)),
+    });
   return (
-    <Form onSubmit={() => save.mutate(undefined, { onSuccess: () => setEdits({}) })}>
+    <Form onSubmit={submit}>
       <Stack maw="36rem" gap="lg">
         <EditorsCreateConfigs
           checked={editorsCreateConfigs}
@@ -137,6 +151,7 @@ function DelegationForm({ projectId, current, isBase, isSystemAdmin }: Delegatio
           <CurrentEnvironment projectId={projectId} />
         </Group>
       </Stack>
+      {save.dialog}
     </Form>
   );
 }

@@ -6,6 +6,8 @@ import type { Restorable } from '../../shell/restore-deleted';
 export const toRestorableProject = ({ id, name }: Pick<Restorable, 'id' | 'name'>): Restorable => ({
   id,
   name,
+  // Only a project without protection can be deleted.
+  caveat: 'It is NOT protected, nor is any environment of it. To require approvals, open Settings › Protection.',
   invalidates: [['projects'], ['me'], ['project']],
   restore: (newName) =>
     retryWrite((header) =>

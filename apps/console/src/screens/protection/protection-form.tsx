@@ -1,53 +1,26 @@
 import { Checkbox, Group, Select, Stack, TextInput, Textarea } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useState } from 'react';
-import type { ApiSchemas } from '../../api/client';
+import { projectProtectionQuery } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
+import { allMembersQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
-import { useChange } from '../../ui/use-change';
 import { CurrentEnvironment } from '../../shell/current-environment';
 import type { Project } from '../../ui/project-family';
-import { changeEach } from '../../shell/use-environments';
+import type { SettingsPreview } from '../../shell/settings-review';
+import type { WriteMode } from '../../shell/use-save-settings';
+import { useSaveSettings, wouldWeaken } from '../../shell/use-save-settings';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
 import { Approvers } from '../../editing/publishing/approvers';
 import { EnvironmentScopeField, undecidedScopeReason } from './environment-scope';
 import type { EnvironmentScope } from './environment-scope';
-import { useApproverNames } from './use-approver-names';
+import type { Protection } from './protection-facts';
+import { approvalOptions, approverNamesOf, emergencyOptions, factsOf, useMembers } from './protection-facts';
 import { RadioList } from '../../ui/radio-list';
 
-type Protection = ApiSchemas['ProtectionDto'];
-
-export const approvalOptions = [
-  { value: '0', label: 'None: editors publish directly' },
-  { value: '1', label: '1 approval' },
-  ...[2, 3, 4, 5].map((count) => ({ value: String(count), label: `${count} approvals` })),
-];
-
-export const emergencyOptions: readonly { readonly value: Protection['emergency']; readonly label: string }[] = [
-  { value: 'nobody', label: 'No one' },
-  { value: 'admin', label: 'Project admins' },
-  { value: 'editor', label: 'Project admins and editors' },
-];
-
 const maxUndoHours = 720;
-const emergencyRank = (protection: Protection): number =>
-  emergencyOptions.findIndex(({ value }) => value === protection.emergency);
-
-const allowsMoreApprovers = (
-  { approvers: before = [] }: Protection,
-  { approvers: after = before }: Protection,
-): boolean => before.length > 0 && (after.length === 0 || after.some((approver) => !before.includes(approver)));
-
-/** Whether `next` allows anything that `current` does not. */
-export const isWeaker = (current: Protection, next: Protection): boolean =>
-  current.approvals > 0 &&
-  (next.approvals < current.approvals ||
-    next.undoHours > current.undoHours ||
-    emergencyRank(next) > emergencyRank(current) ||
-    (current.secrets === true && next.secrets === false) ||
-    allowsMoreApprovers(current, next));
 
 interface ProtectionFormProps {
   readonly projectId: string;
@@ -57,64 +30,68 @@ interface ProtectionFormProps {
   readonly environments?: readonly Project[];
 }
 
-const saveProtection = (
-  projectId: string,
-  { approverTeams: _readOnly, ...protection }: Protection & { readonly tightenOnly?: true },
-): Promise<unknown> =>
+const saveProtection = (projectId: string, { approverTeams: _readOnly, ...protection }: Protection, mode: WriteMode) =>
   retryWrite(async (header) => {
     const params = { path: { projectId }, header };
     if (protection.approvals > 0)
-      await dataOf(api.PUT('/v1/projects/{projectId}/protection', { params, body: protection }));
+      await dataOf(api.PUT('/v1/projects/{projectId}/protection', { params, body: { ...protection, ...mode } }));
     else await dataOf(api.DELETE('/v1/projects/{projectId}/protection', { params }));
   });
 
-const useSaveProtection = (projectId: string, environments: readonly Project[]) =>
-  useChange(
-    async (requested: Protection) => {
-      await saveProtection(projectId, requested);
-      await changeEach(environments, ({ id }) => saveProtection(id, { ...requested, tightenOnly: true }));
-    },
-    {
-      invalidates: [['project'], ['projects'], ['requests']],
-      successMessage: (_result, { approvals }) => (approvals > 0 ? 'Protection updated.' : 'Protection removed.'),
-      showsErrorsInline: true,
-    },
+/** `formProjectId` is the project whose members the form has resolved the approvers with. */
+async function previewProtection(
+  projectId: string,
+  requested: Protection,
+  formProjectId: string,
+): Promise<SettingsPreview> {
+  const current = await queryClient.fetchQuery({ ...projectProtectionQuery(projectId), staleTime: 0 });
+  const members = await Promise.all(
+    [projectId, formProjectId].map((id) => queryClient.fetchQuery(allMembersQuery(id))),
   );
+  const isWeakening =
+    requested.approvals === 0
+      ? current.approvals > 0
+      : await wouldWeaken((mode) => saveProtection(projectId, requested, mode));
+  return { before: factsOf(current, members.flat()), after: factsOf(requested, members.flat()), isWeakening };
+}
 
 export function ProtectionForm({ projectId, current, access, environments = [] }: ProtectionFormProps) {
   const [formValues, setFormValues] = useState(current);
   const [hours, setHours] = useState(String(current.undoHours));
   const [coversSecrets, setCoversSecrets] = useInputState(current.secrets ?? current.approvals === 0);
-  const { toName, toApprover } = useApproverNames(projectId, current);
+  const members = useMembers(projectId);
+  const { toName, toApprover } = approverNamesOf(members, current);
   const [editedApprovers, setEditedApprovers] = useState<string>();
   const approversText = editedApprovers ?? current.approvers?.map(toName).join('\n') ?? '';
   const [scope, setScope] = useState<EnvironmentScope>('undecided');
   const includesEnvironments = scope === 'all';
-  const save = useSaveProtection(projectId, includesEnvironments ? environments : []);
+  const save = useSaveSettings(projectId);
   const isProtected = formValues.approvals > 0;
   const isValidHours = /^\d+$/.test(hours) && Number(hours) <= maxUndoHours;
   const approvers = approversText
     .split('\n')
     .map((line) => toApprover(line.trim()))
     .filter((approver) => approver !== '');
-  const requested = {
-    ...formValues,
-    undoHours: Number(hours),
-    // An existing protection that never covered secrets leaves that setting of each environment alone.
-    ...((coversSecrets || current.secrets || current.approvals === 0) && { secrets: coversSecrets }),
-    ...((approvers.length > 0 || current.approvers) && { approvers }),
-  };
-  const isUnchanged =
-    JSON.stringify(requested) === JSON.stringify(current) || requested.approvals + current.approvals === 0;
+  const requested = { ...formValues, undoHours: Number(hours), secrets: coversSecrets, approvers };
+  const isUnchanged = JSON.stringify(factsOf(requested, members)) === JSON.stringify(factsOf(current, members));
   const findDisabledReason = (): string | undefined => {
     if (isProtected && !isValidHours) return `The undo window must be a whole number from 0 to ${maxUndoHours}`;
     if (isUnchanged && !includesEnvironments) return 'No changes';
     if (environments.length > 0 && scope === 'undecided') return undecidedScopeReason;
-    const isAllowed = access === 'weaken' || !isWeaker(current, requested);
-    return isAllowed ? undefined : 'Only a system administrator can weaken protection';
+    const isRemoval = current.approvals > 0 && !isProtected;
+    return isRemoval && access !== 'weaken' ? 'Only a system administrator can remove protection' : undefined;
   };
+  const submit = (): void =>
+    save.submit({
+      label: isProtected ? 'Change protection' : 'Remove protection',
+      warning: isProtected ? 'This weakens the protection.' : 'This removes the protection.',
+      successMessage: isProtected ? 'Protection updated.' : 'Protection removed.',
+      environments: includesEnvironments ? environments : [],
+      preview: (id) => previewProtection(id, requested, projectId),
+      write: (id, mode) => saveProtection(id, requested, mode),
+    });
   return (
-    <Form onSubmit={() => save.mutate(requested)}>
+    <Form onSubmit={submit}>
       <Stack maw="36rem" gap="lg">
         <Select
           label="Required approvals"
@@ -161,7 +138,6 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
         {environments.length > 0 && (
           <EnvironmentScopeField
             label="Apply the protection to"
-            isRemoval={!isProtected}
             description={environments
               .map(({ name, isProtected: isOn }) => `${name} is ${isOn ? '' : 'NOT '}protected.`)
               .join(' ')}
@@ -177,6 +153,7 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
           <CurrentEnvironment projectId={projectId} />
         </Group>
       </Stack>
+      {save.dialog}
     </Form>
   );
 }

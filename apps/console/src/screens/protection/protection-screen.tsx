@@ -1,49 +1,33 @@
 import { Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
+import { Fragment } from 'react';
 import { projectProtectionQuery } from '../../api/change-requests';
-import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useEnvironments } from '../../shell/use-environments';
 import { FormSection } from '../../ui/form-section';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { UserText } from '../../ui/user-text';
-import { ProtectionForm, emergencyOptions, approvalOptions } from './protection-form';
+import type { Protection } from './protection-facts';
+import { factsOf, useMembers } from './protection-facts';
+import { ProtectionForm } from './protection-form';
 import { SafeguardsSection } from './safeguards-section';
-import { useApproverNames } from './use-approver-names';
 
 /** A read-only view for users who cannot change protection. Disabled inputs would have poor contrast. */
-function ProtectionSummary({
-  projectId,
-  current,
-}: {
-  readonly projectId: string;
-  readonly current: ApiSchemas['ProtectionDto'];
-}) {
-  const { approvals, undoHours, emergency, secrets, approvers } = current;
-  const { toName } = useApproverNames(projectId, current);
-  const labelOf = (choices: readonly { readonly value: string; readonly label: string }[], selectedValue: string) =>
-    choices.find(({ value }) => value === selectedValue)?.label;
+function ProtectionSummary({ projectId, current }: { readonly projectId: string; readonly current: Protection }) {
+  const facts = factsOf(current, useMembers(projectId));
   return (
     <Stack>
       <dl className="facts">
-        <dt>Required approvals</dt>
-        <dd>{labelOf(approvalOptions, String(approvals))}</dd>
-        {approvals > 0 && (
-          <>
-            <dt>Secrets</dt>
-            <dd>{secrets ? 'A rotation requires approval' : 'Editors rotate them directly'}</dd>
-            <dt>Approvers</dt>
+        {Object.entries(facts).map(([label, text]) => (
+          <Fragment key={label}>
+            <dt>{label}</dt>
             <dd>
-              <UserText>{approvers?.map(toName).join(', ') ?? 'Everyone with the role for the change'}</UserText>
+              <UserText>{text}</UserText>
             </dd>
-            <dt>Undo window (hours)</dt>
-            <dd>{undoHours}</dd>
-            <dt>Who can make emergency changes</dt>
-            <dd>{labelOf(emergencyOptions, emergency)}</dd>
-          </>
-        )}
+          </Fragment>
+        ))}
       </dl>
       <Text size="sm" c="dimmed">
         Project admins can change these settings.

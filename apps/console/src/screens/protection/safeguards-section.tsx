@@ -3,14 +3,14 @@ import { useInputState } from '@mantine/hooks';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
-import { projectPermissionsQuery } from '../../api/queries';
+import { projectPermissionsQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { safeguardsQuery } from '../../api/rollouts';
 import type { Safeguards } from '../../api/rollouts';
-import { useChange } from '../../ui/use-change';
 import { CheckFields, CheckList, StageFields } from '../../editing/publishing/stages/plan-fields';
 import { requiredWorkDescription } from '../../editing/publishing/stages/required-work';
 import {
+  formatBounds,
   formatStages,
   fromPlan,
   planErrorsOf,
@@ -19,7 +19,9 @@ import {
 } from '../../editing/publishing/stages/rollout-plan';
 import { CurrentEnvironment } from '../../shell/current-environment';
 import type { Project } from '../../ui/project-family';
-import { changeEach } from '../../shell/use-environments';
+import type { Facts, SettingsPreview } from '../../shell/settings-review';
+import type { WriteMode } from '../../shell/use-save-settings';
+import { useSaveSettings, wouldWeaken } from '../../shell/use-save-settings';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { FormSection } from '../../ui/form-section';
@@ -99,10 +101,23 @@ const SafeguardsSummary = ({ current: { stages, checks, requireWork, sizeGuard }
   </dl>
 );
 
-const saveSafeguards = (projectId: string, body: Settings & { readonly tightenOnly?: true }) =>
+const saveSafeguards = (projectId: string, body: Settings & WriteMode) =>
   retryWrite((header) =>
     dataOf(api.PUT('/v1/projects/{projectId}/safeguards', { params: { path: { projectId }, header }, body })),
   );
+
+const factsOf = ({ stages, checks, requireWork, sizeGuard }: Settings): Facts => ({
+  'Required stages': stages ? formatStages(stages) : 'None',
+  Checks: checks.map((check) => `${check.name} (${check.query}, ${formatBounds(check)})`).join('; ') || 'None',
+  'Work in each stage': requireWork ? 'Required' : 'Required if counted',
+  'Size guard': sizeGuard ? 'On' : 'Off',
+});
+
+const previewSafeguards = async (projectId: string, requested: Settings): Promise<SettingsPreview> => ({
+  before: factsOf(await queryClient.fetchQuery({ ...safeguardsQuery(projectId), staleTime: 0 })),
+  after: factsOf(requested),
+  isWeakening: await wouldWeaken((mode) => saveSafeguards(projectId, { ...requested, ...mode })),
+});
 
 interface FormProps extends SafeguardsProps {
   readonly current: Safeguards;
@@ -116,24 +131,7 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
   const [sizeGuard, setSizeGuard] = useInputState(current.sizeGuard);
   const [scope, setScope] = useState<EnvironmentScope>('undecided');
   const includesEnvironments = scope === 'all';
-  const save = useChange(
-    async (requested: Settings) => {
-      const blocked: BlockedSchedule[] = [];
-      const saveIn = async (id: string): Promise<void> => {
-        const body = id === projectId ? requested : { ...requested, tightenOnly: true as const };
-        const { blockedSchedules } = await saveSafeguards(id, body);
-        blocked.push(...blockedSchedules.map((request) => ({ ...request, projectId: id })));
-        onBlocked([...blocked]);
-      };
-      await saveIn(projectId);
-      if (includesEnvironments) await changeEach(environments, ({ id }) => saveIn(id));
-    },
-    {
-      invalidates: [['project'], ['requests']],
-      successMessage: () => 'Safeguards updated.',
-      showsErrorsInline: true,
-    },
-  );
+  const save = useSaveSettings(projectId);
   const usedPlan = requiresStages ? plan : { ...plan, stages: savedPlan.stages };
   const isUnchanged =
     JSON.stringify([usedPlan, requiresStages, sizeGuard]) ===
@@ -144,11 +142,19 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
   };
   const submit = (): void => {
     const { stages, checks } = fromPlan(usedPlan);
-    save.mutate({
-      stages: requiresStages ? stages : null,
-      checks,
-      requireWork: plan.requireWork,
-      sizeGuard,
+    const requested = { stages: requiresStages ? stages : null, checks, requireWork: plan.requireWork, sizeGuard };
+    const blocked: BlockedSchedule[] = [];
+    save.submit({
+      label: 'Change safeguards',
+      warning: 'This weakens the safeguards.',
+      successMessage: 'Safeguards updated.',
+      environments: includesEnvironments ? environments : [],
+      preview: (id) => previewSafeguards(id, requested),
+      write: async (id, mode) => {
+        const { blockedSchedules } = await saveSafeguards(id, { ...requested, ...mode });
+        blocked.push(...blockedSchedules.map((request) => ({ ...request, projectId: id })));
+        onBlocked([...blocked]);
+      },
     });
   };
   return (
@@ -188,6 +194,7 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
           <CurrentEnvironment projectId={projectId} />
         </Group>
       </Stack>
+      {save.dialog}
     </Form>
   );
 }

@@ -106,16 +106,19 @@ function AddTeamMember({ team }: { team: TeamDetail }) {
   const add = useAddToTeam();
   const candidates = users.filter(({ id }) => !team.members.some(({ userId }) => userId === id));
   return (
-    <SearchAndAdd
-      label="Add a member"
-      placeholder="Email address"
-      nothingFound="No other user matches. Create the account under Users."
-      search={search}
-      options={candidates.map(({ id, email }) => ({ value: id, label: email }))}
-      error={error}
-      isAdding={add.isPending}
-      onAdd={({ value: id, label: email }, onSuccess) => add.mutate({ team, user: { id, email } }, { onSuccess })}
-    />
+    <>
+      <SearchAndAdd
+        label="Add a member"
+        placeholder="Email address"
+        nothingFound="No other user matches. Create the account under Users."
+        search={search}
+        options={candidates.map(({ id, email }) => ({ value: id, label: email }))}
+        error={error}
+        isAdding={add.isPending}
+        onAdd={({ value: id, label: email }, onSuccess) => add.start({ team, user: { id, email }, onSuccess })}
+      />
+      {add.dialog}
+    </>
   );
 }
 

@@ -112,16 +112,19 @@ function AddToTeam({ user, currentTeams }: { user: User; currentTeams: readonly 
   const add = useAddToTeam();
   const candidates = teams.filter(({ id }) => !currentTeams.some((team) => team.id === id));
   return (
-    <SearchAndAdd
-      label="Add to a team"
-      placeholder="Team name"
-      nothingFound="No other team matches."
-      search={search}
-      options={candidates.map(({ id, name }) => ({ value: id, label: name }))}
-      error={error}
-      isAdding={add.isPending}
-      onAdd={({ value: id, label: name }, onSuccess) => add.mutate({ team: { id, name }, user }, { onSuccess })}
-    />
+    <>
+      <SearchAndAdd
+        label="Add to a team"
+        placeholder="Team name"
+        nothingFound="No other team matches."
+        search={search}
+        options={candidates.map(({ id, name }) => ({ value: id, label: name }))}
+        error={error}
+        isAdding={add.isPending}
+        onAdd={({ value: id, label: name }, onSuccess) => add.start({ team: { id, name }, user, onSuccess })}
+      />
+      {add.dialog}
+    </>
   );
 }
 

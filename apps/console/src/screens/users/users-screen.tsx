@@ -1,3 +1,4 @@
+import type { CheckboxProps } from '@mantine/core';
 import { Button, Checkbox, Group, PasswordInput, Skeleton, TextInput } from '@mantine/core';
 import { useInputState, useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
@@ -46,7 +47,7 @@ const toRestorableUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'ema
 export function UsersScreen() {
   const { data: currentUser } = useQuery(currentUserQuery());
   if (!currentUser) return <Skeleton h={240} />;
-  if (currentUser.isAdmin) return <AllUsers />;
+  if (currentUser.isAdmin) return <AllUsers currentUserId={currentUser.id} />;
   return (
     <Empty isPage icon="members" title="Only system administrators can view all users">
       You can find your teammates under Access in a project's settings. <TextLink to="/">All projects</TextLink>
@@ -54,7 +55,7 @@ export function UsersScreen() {
   );
 }
 
-function AllUsers() {
+function AllUsers({ currentUserId }: { readonly currentUserId: string }) {
   const { q = '' } = useSearch({ from: '/users' });
   const navigate = useNavigate();
   const list = useInfiniteQuery(usersQuery(q));
@@ -110,9 +111,13 @@ function AllUsers() {
           kind="other"
           path={`/v1/users/${userToDelete.id}`}
           name={userToDelete.email}
+          requiresName={userToDelete.id === currentUserId}
           onConfirm={() => remove.mutate(userToDelete)}
           onClose={() => setUserToDelete(undefined)}
         >
+          {userToDelete.id === currentUserId && (
+            <b className="error">This is your own account. Only another system administrator can restore it.</b>
+          )}
           <p>
             The user is signed out everywhere, and their API tokens stop working. If you restore the user, they get
             their roles back but must sign in again and create new tokens.
@@ -162,6 +167,14 @@ const UserRow = ({ user, onEdit, onDelete }: UserRowProps) => (
   </tr>
 );
 
+const SystemAdminCheckbox = (props: Pick<CheckboxProps, 'checked' | 'onChange'>) => (
+  <Checkbox
+    label="System administrator"
+    description="Has full access to every project, including production. Can remove protection, erase history, and manage all users and the cluster."
+    {...props}
+  />
+);
+
 function CreateUser({ onClose }: { onClose: () => void }) {
   const [email, setEmail] = useInputState('');
   const [name, setName] = useInputState('');
@@ -180,7 +193,7 @@ function CreateUser({ onClose }: { onClose: () => void }) {
   return (
     <FormDialog
       title="Create user"
-      submitLabel="Create user"
+      submitLabel={isAdmin ? 'Create system administrator' : 'Create user'}
       mutation={create}
       onSubmit={() => create.mutate(undefined)}
       onClose={onClose}
@@ -203,12 +216,7 @@ function CreateUser({ onClose }: { onClose: () => void }) {
         value={password}
         onChange={setPassword}
       />
-      <Checkbox
-        label="System administrator"
-        description="Full access to every project"
-        checked={isAdmin}
-        onChange={setIsAdmin}
-      />
+      <SystemAdminCheckbox checked={isAdmin} onChange={setIsAdmin} />
     </FormDialog>
   );
 }
@@ -245,7 +253,7 @@ function EditUser({ user, onClose }: EditUserProps) {
   return (
     <FormDialog
       title={`Edit ${email}`}
-      submitLabel="Save"
+      submitLabel={body.isAdmin ? 'Make system administrator' : 'Save'}
       canSubmit={Object.keys(body).length > 0}
       mutation={updateUser}
       onSubmit={() => updateUser.mutate(undefined)}
@@ -270,12 +278,7 @@ function EditUser({ user, onClose }: EditUserProps) {
         />
       )}
       {password && <RevokeTokensCheckbox userId={userId} checked={revokeTokens} onChange={setRevokeTokens} />}
-      <Checkbox
-        label="System administrator"
-        description="Full access to every project"
-        checked={isAdmin}
-        onChange={setIsAdmin}
-      />
+      <SystemAdminCheckbox checked={isAdmin} onChange={setIsAdmin} />
     </FormDialog>
   );
 }

@@ -11,6 +11,7 @@ import { countDistinctInstances } from '../../delivery/instances/instance';
 import { InstancesService } from '../../delivery/instances/instances.service';
 import { environmentsOf, parseProjectName } from '../../access/projects/environment.rules';
 import { projectNamesOf, qualifiedNameOf, requireProject } from '../../access/projects/project.rules';
+import { requireUnprotected } from '../../access/projects/protection.rules';
 import { isOnlyAdmin } from '../../access/roles/members.rules';
 import { projectsWithRole } from '../../access/roles/roles.permissions';
 import { tokens } from '../../access/tokens/tokens.table';
@@ -38,10 +39,12 @@ export class DeletionPreviews {
     const { name, parentId } = parseProjectName(requireProject(state, projectId));
     requireNoLinkedSources(state, projectId);
     const environments = [...environmentsOf(state, projectId)];
+    const projectIds = [projectId, ...environments.map((environment) => environment.projectId)];
+    requireUnprotected(state, projectIds);
     const restorableUntil = restoreDeadlineFrom(this.consensus.now);
     const counts = new Map<string, number>();
     const slicer = new TimeSlicer();
-    for (const id of [projectId, ...environments.map((environment) => environment.projectId)]) {
+    for (const id of projectIds) {
       counts.set(id, this.#countConfigs(id));
       await slicer.next();
     }

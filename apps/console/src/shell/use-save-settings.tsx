@@ -1,0 +1,92 @@
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useAction } from '../api/actions';
+import { hasCode, messageOf } from '../api/problem';
+import type { Project } from '../ui/project-family';
+import { useChange } from '../ui/use-change';
+import type { EnvironmentPreview, Review, SettingsPreview } from './settings-review';
+import { changedLabelsOf, SettingsReview } from './settings-review';
+import { changeEach } from './use-environments';
+
+export interface WriteMode {
+  readonly tightenOnly?: true;
+  readonly dryRun?: true;
+}
+
+/** The settings that a form has submitted, which can be saved in the project and in its environments. */
+export interface SettingsChange {
+  readonly label: string;
+  readonly warning: string;
+  readonly successMessage: string;
+  readonly environments: readonly Project[];
+  readonly preview: (projectId: string) => Promise<SettingsPreview>;
+  readonly write: (projectId: string, mode: WriteMode) => Promise<unknown>;
+}
+
+/** Asks the server, which has the rule. Throws if it would reject the write. */
+export async function wouldWeaken(write: (mode: WriteMode) => Promise<unknown>): Promise<boolean> {
+  try {
+    await write({ dryRun: true, tightenOnly: true });
+    return false;
+  } catch (error) {
+    if (!hasCode(error, 'would-weaken')) throw error;
+    await write({ dryRun: true });
+    return true;
+  }
+}
+
+async function loadReview(projectId: string, { preview, environments }: SettingsChange): Promise<Review> {
+  const previewIn = (environment: Project): Promise<EnvironmentPreview> =>
+    preview(environment.id).then(
+      (result) => ({ ...result, environment }),
+      (error: unknown) => ({ before: {}, after: {}, isWeakening: false, environment, error: messageOf(error) }),
+    );
+  return { own: await preview(projectId), environments: await Promise.all(environments.map(previewIn)) };
+}
+
+type ReviewedChange = Review & { readonly change: SettingsChange };
+
+/** The server weakens only the projects that the review has marked, even if one has become stricter since. */
+async function writeReviewed(projectId: string, { change, own, environments }: ReviewedChange): Promise<void> {
+  const weakened = environments.filter(({ isWeakening }) => isWeakening).map(({ environment }) => environment);
+  const modeOf = (isWeakening: boolean): WriteMode => (isWeakening ? {} : { tightenOnly: true });
+  if (changedLabelsOf(own).length > 0) await change.write(projectId, modeOf(own.isWeakening));
+  await changeEach(
+    environments.map(({ environment }) => environment),
+    (environment) => change.write(environment.id, modeOf(weakened.includes(environment))),
+  );
+}
+
+interface SaveSettings {
+  readonly submit: (change: SettingsChange) => void;
+  readonly isPending: boolean;
+  readonly error: Error | null;
+  readonly dialog: ReactNode;
+}
+
+/** Saves settings. A change that weakens them, or that includes environments, is first listed for confirmation. */
+export function useSaveSettings(projectId: string, onSaved?: () => void): SaveSettings {
+  const [review, setReview] = useState<ReviewedChange>();
+  const save = useChange((reviewed: ReviewedChange) => writeReviewed(projectId, reviewed), {
+    invalidates: [['project'], ['projects'], ['requests'], ['schemas']],
+    successMessage: (_result, { change }) => change.successMessage,
+    onDone: onSaved,
+    showsErrorsInline: true,
+  });
+  const load = useAction({
+    mutationFn: async (change: SettingsChange) => ({ ...(await loadReview(projectId, change)), change }),
+    onSuccess: (loaded) =>
+      loaded.own.isWeakening || loaded.environments.length > 0 ? setReview(loaded) : save.mutate(loaded),
+  });
+  const isPending = load.isPending || save.isPending;
+  const dialog = review && (
+    <SettingsReview
+      {...review}
+      label={review.change.label}
+      warning={review.change.warning}
+      onConfirm={(environments) => save.mutate({ ...review, environments })}
+      onClose={() => setReview(undefined)}
+    />
+  );
+  return { submit: load.mutate, isPending, error: load.error ?? save.error, dialog };
+}
