@@ -165,6 +165,11 @@ const projectRoutes = {
 };
 
 const globalRoutes = {
+  drafts: createRoute({
+    getParentRoute: () => root,
+    path: 'drafts',
+    component: lazyRouteComponent(() => import('./screens/drafts/drafts-screen'), 'AllDraftsScreen'),
+  }),
   activity: createRoute({
     getParentRoute: () => root,
     path: 'activity',

@@ -6,7 +6,7 @@ import { health } from '../api/node-health';
 import { cluster, currentUserQuery } from '../api/queries';
 import { waitingChangeRequestsQuery } from '../api/change-requests';
 import { useSubject } from '../api/subject';
-import { useDrafts } from '../editing/document/drafts';
+import { useAllDrafts } from '../editing/document/drafts';
 import logoUrl from '../ui/icon.svg';
 import { NavigationLink, TextLink } from '../ui/links';
 import { UserText } from '../ui/user-text';
@@ -79,8 +79,14 @@ interface EntriesProps {
 
 function GlobalEntries({ waiting, isInSettings }: EntriesProps) {
   const { data: currentUser } = useQuery(currentUserQuery());
+  const drafts = useAllDrafts();
   return (
     <>
+      {drafts.length > 0 && (
+        <NavigationLink icon="changes" to="/drafts">
+          Drafts <Badge count={drafts.length} />
+        </NavigationLink>
+      )}
       <NavigationLink icon="requests" to="/requests">
         Change requests <Badge count={waiting} />
       </NavigationLink>
@@ -105,7 +111,7 @@ function GlobalEntries({ waiting, isInSettings }: EntriesProps) {
 
 function ProjectEntries({ projectId, waiting, isInSettings }: EntriesProps & { readonly projectId: string }) {
   const family = useProjectFamily(projectId);
-  const drafts = useDrafts(...(family?.accessible.map(({ id }) => id) ?? [projectId]));
+  const drafts = useAllDrafts();
   const params = { projectId };
   return (
     <>

@@ -146,6 +146,37 @@ describeConsole('the web console', () => {
     expect(await readStoredContent()).toBe(`{${exactNumbers},"port":1234,"host":"typed offline"}`);
   });
 
+  it('keeps the values of a new config when its schema changes, and lists every draft until it ends', async () => {
+    const { page } = user;
+    const button = (name: string) => page.getByRole('button', { name, exact: true, disabled: false });
+    const hostSchema = await world.aSchema({ properties: { host: { type: 'string' } } });
+    // Earlier tests leave drafts in this tab.
+    await user.navigate('/drafts');
+    await page.evaluate('sessionStorage.clear()');
+    await user.open('/new-schema');
+    await field(page, 'Name').fill('limits');
+    await user.navigate(`/projects/${project.id}/new-config`);
+    await field(page, 'Key').fill('mail');
+    await button('Continue without a schema').click();
+    await button('Add field').click();
+    await page.keyboard.type('host\nsmtp');
+    await page.getByRole('navigation').getByRole('link', { name: 'Drafts 2' }).click();
+    await page.getByRole('link', { name: 'New config mail' }).click();
+    await page.getByText('Restored the draft').waitFor();
+    await page.getByRole('combobox', { name: 'Schema' }).fill(hostSchema.name);
+    await page.getByRole('option', { name: hostSchema.name }).click();
+    expect(await field(page, 'host').inputValue()).toBe('smtp');
+    await button('Create config').click();
+    await page.getByRole('heading', { level: 1, name: 'mail' }).waitFor();
+    const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/mail`).expect(200);
+    expect([body.schemaId, body.content]).toEqual([hostSchema.id, { host: 'smtp' }]);
+
+    await user.navigate('/drafts');
+    await button('Discard New schema limits').click();
+    await button('Discard').click();
+    await page.getByText('No drafts').waitFor();
+  });
+
   it('shows viewers the config and its author, read-only', async () => {
     await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'staging' }).expect(201);
     // Added after the environment was created, so not a member of it.

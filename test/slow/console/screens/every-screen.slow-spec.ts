@@ -38,6 +38,7 @@ describeConsole('every screen of the console', () => {
     ['a comparison', ({ projectId }) => `/projects/${projectId}/compare?left=${projectId}&right=${projectId}`, markup],
     ['a search', ({ key }) => `/search?q=${key}`, 'Secrets are not searched'],
     ['drafts', ({ projectId }) => `/projects/${projectId}/changes`, markup],
+    ['all drafts', () => '/drafts', 'No drafts'],
     ['change requests', ({ projectId }) => `/projects/${projectId}/requests`, markup],
     ['a change request', ({ projectId, requestId }) => `/projects/${projectId}/requests/${requestId}`, markup],
     ['a change request being edited', ({ requestId }) => `/requests/${requestId}?edit=true`, markup],

@@ -1,24 +1,48 @@
-import { useMemo, useState, useSyncExternalStore } from 'react';
+import { useMemo, useSyncExternalStore } from 'react';
 import { login } from '../../api/login';
 
-/** Unpublished text and the version it is based on. */
-export interface Draft {
+/*
+ * Every stored draft is listed on the Drafts screen, with a link to its form and a button that discards it. A form that
+ * has no key below stores nothing, so its input ends when it closes.
+ */
+
+/** Identifies the draft of an existing config. */
+export interface DraftKey {
+  readonly kind?: undefined;
   readonly projectId: string;
   readonly key: string;
-  readonly baseVersion: number;
-  readonly text: string;
 }
 
-/**
- * Identifies a draft. Schemas and new configs use a placeholder as the project ID, so they are not listed among any
- * project's drafts.
- */
-export type DraftKey = Pick<Draft, 'projectId' | 'key'>;
+export type StoredDraftKey =
+  | DraftKey
+  | { readonly kind: 'new-config'; readonly projectId: string }
+  | { readonly kind: 'schema'; readonly schemaId: string }
+  | { readonly kind: 'new-schema' };
+
+/** The inputs of a create form other than its JSON text. */
+export type DraftFields = Readonly<Partial<Record<'key' | 'schemaId' | 'name' | 'description', string>>>;
+
+/** Unpublished text and the version it is based on. */
+export interface DraftContent {
+  readonly baseVersion: number;
+  readonly text: string;
+  readonly fields?: DraftFields;
+}
+
+/** The draft of an existing config. */
+export type Draft = DraftKey & DraftContent;
+export type StoredDraft = StoredDraftKey & DraftContent;
+
+export function draftIdOf(draftKey: StoredDraftKey): string {
+  if (draftKey.kind === undefined) return `${draftKey.projectId} ${draftKey.key}`;
+  if (draftKey.kind === 'new-schema') return draftKey.kind;
+  return `${draftKey.kind} ${draftKey.kind === 'schema' ? draftKey.schemaId : draftKey.projectId}`;
+}
 
 const storageKeyPrefix = 'draft ';
-const storageKeyOf = ({ projectId, key }: DraftKey): string => `${storageKeyPrefix}${projectId} ${key}`;
+const storageKeyOf = (draftKey: StoredDraftKey): string => storageKeyPrefix + draftIdOf(draftKey);
 const listeners = new Set<() => void>();
-let cachedDrafts: readonly Draft[] | undefined;
+let cachedDrafts: readonly StoredDraft[] | undefined;
 let isReloading = false;
 
 function hasSignedOut(): boolean {
@@ -42,7 +66,7 @@ export function reloadPage(viaUrl?: string): void {
  * Saves a draft for this tab. It survives a reload and session expiry, but not signing out or closing the tab. Returns
  * false if the draft is too large.
  */
-export function saveDraft(draft: Draft): boolean {
+export function saveDraft(draft: StoredDraft): boolean {
   // The editor saves once more as it unmounts after a sign-out. That must not recreate the draft.
   if (hasSignedOut()) return true;
   try {
@@ -56,43 +80,37 @@ export function saveDraft(draft: Draft): boolean {
   }
 }
 
-export function deleteDraft(draftKey: DraftKey): void {
+export function deleteDraft(draftKey: StoredDraftKey): void {
   if (sessionStorage.getItem(storageKeyOf(draftKey)) === null) return;
   sessionStorage.removeItem(storageKeyOf(draftKey));
   notifyListeners();
 }
 
-export function draftOf(draftKey: DraftKey): Draft | undefined {
-  return readDraft(storageKeyOf(draftKey));
+export function draftOf<Key extends StoredDraftKey>(draftKey: Key): (Key & DraftContent) | undefined {
+  return readDraft(storageKeyOf(draftKey)) as (Key & DraftContent) | undefined;
 }
 
-/** Returns the drafts of these projects, in the order of the IDs. */
+export const useAllDrafts = (): readonly StoredDraft[] => useSyncExternalStore(subscribe, allDrafts);
+
+/** Returns the drafts of these projects' existing configs, in the order of the IDs. */
 export function useDrafts(...projectIds: readonly string[]): readonly Draft[] {
-  const all = useSyncExternalStore(subscribe, allDrafts);
+  const all = useAllDrafts();
   const ids = projectIds.join();
-  return useMemo(() => ids.split(',').flatMap((id) => all.filter(({ projectId }) => projectId === id)), [all, ids]);
+  return useMemo(() => {
+    const configDrafts = all.filter((draft) => draft.kind === undefined);
+    return ids.split(',').flatMap((id) => configDrafts.filter(({ projectId }) => projectId === id));
+  }, [all, ids]);
 }
 
 /** Whether this tab has any unpublished edits. */
 export const hasDrafts = (): boolean => allDrafts().length > 0;
 
-/** State for a text field of a create form, saved as a draft. */
-export function useDraftText(draftKey: DraftKey): readonly [text: string, change: (next: string) => void] {
-  const [text, setText] = useState(() => draftOf(draftKey)?.text ?? '');
-  const change = (next: string): void => {
-    setText(next);
-    if (next === '') deleteDraft(draftKey);
-    else saveDraft({ ...draftKey, baseVersion: 0, text: next });
-  };
-  return [text, change];
-}
-
-function readDraft(storageKey: string): Draft | undefined {
+function readDraft(storageKey: string): StoredDraft | undefined {
   const text = sessionStorage.getItem(storageKey);
-  return text === null ? undefined : (JSON.parse(text) as Draft);
+  return text === null ? undefined : (JSON.parse(text) as StoredDraft);
 }
 
-function allDrafts(): readonly Draft[] {
+function allDrafts(): readonly StoredDraft[] {
   const storageKeys = Object.keys(sessionStorage).filter((storageKey) => storageKey.startsWith(storageKeyPrefix));
   return (cachedDrafts ??= storageKeys.sort().flatMap((storageKey) => readDraft(storageKey) ?? []));
 }

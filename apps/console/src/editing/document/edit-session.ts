@@ -6,7 +6,7 @@ import type { Merge, Resolutions } from '../../json/json-merge';
 import { merge, applyMerge } from '../../json/json-merge';
 import type { JsonNode } from '../../json/json-tree';
 import { compact, parseJson, pretty } from '../../json/json-tree';
-import type { DraftKey } from './drafts';
+import type { DraftFields, StoredDraftKey } from './drafts';
 import { confirmLeaving, draftOf, deleteDraft, saveDraft } from './drafts';
 import { EditedDocument } from './edited-document';
 
@@ -37,58 +37,79 @@ export interface RequestedContent {
   readonly writtenPaths: readonly string[];
 }
 
-/** An edit session for a config or schema: its text, its base version, and a draft that survives a reload. */
+/** The text of a config or schema and its base version. Only this class stores, restores and deletes a form's draft. */
 export class EditSession {
   readonly document: EditedDocument;
   readonly base: Subject<BaseVersion>;
   /** False if the draft is too large to be stored. */
   readonly isDraftSaved = new Subject(true);
-  readonly #draftKey: DraftKey;
-
+  /** Whether the edits come from an earlier visit. */
+  readonly isRestored: Subject<boolean>;
+  readonly fields: Subject<DraftFields>;
+  readonly #draftKey: StoredDraftKey | undefined;
   readonly #requested: RequestedContent | undefined;
+  #isCreated = false;
 
   /**
-   * `initial` is the base version: the version of the existing draft, or else the current version. The editor starts
-   * with the draft's text if there is a draft, otherwise with `requested`, otherwise with the text of
-   * `initial`.
+   * Without `draftKey`, nothing is stored. `initial` is the base version: the version of the existing draft, or else the
+   * current version. The editor starts with the text of the draft, of `requested` or of `initial`.
    */
-  constructor(draftKey: DraftKey, initial: PublishedVersion, requested?: RequestedContent) {
+  constructor(draftKey: StoredDraftKey | undefined, initial: PublishedVersion, requested?: RequestedContent) {
+    const draft = draftKey && draftOf(draftKey);
     this.#draftKey = draftKey;
     this.#requested = requested;
     this.base = new Subject(toBaseVersion(initial));
-    this.document = new EditedDocument(draftOf(this.#draftKey)?.text ?? requested?.text ?? this.base.get().text);
+    this.document = new EditedDocument(draft?.text ?? requested?.text ?? this.base.get().text);
+    this.fields = new Subject(draft?.fields ?? {});
+    this.isRestored = new Subject(draft !== undefined);
   }
 
-  /** Keeps saving the draft while it is open. With `keepsOrder`, reordered fields alone count as an edit. */
-  autosave({ keepsOrder = false } = {}): () => void {
-    const save = (): boolean => {
-      const { version, text: published } = this.base.get();
-      const { text } = this.document;
-      const isEdited =
-        text !== published &&
-        text !== this.#requested?.text &&
-        (this.changes()?.length !== 0 || (keepsOrder && compact(text) !== compact(published)));
-      if (!isEdited) deleteDraft(this.#draftKey);
-      else this.isDraftSaved.set(saveDraft({ ...this.#draftKey, baseVersion: version, text }));
-      return isEdited;
-    };
+  /** Keeps saving the draft while the form is open, and asks before the browser leaves an edited form. */
+  autosave(): () => void {
     // The last edit may not be saved yet, or be too large to save.
-    const onLeave = (event: BeforeUnloadEvent): void => void (save() && confirmLeaving(event));
+    const onLeave = (event: BeforeUnloadEvent): void => {
+      this.#save();
+      if (this.#isEdited()) confirmLeaving(event);
+    };
     let timer: ReturnType<typeof setTimeout> | undefined;
     const scheduleSave = (): void => {
       clearTimeout(timer);
-      timer = setTimeout(save, saveDelayMs);
+      timer = setTimeout(this.#save, saveDelayMs);
     };
-    const unsubscribers = [this.document.view.subscribe(scheduleSave), this.base.subscribe(scheduleSave)];
-    addEventListener('pagehide', save);
+    const unsubscribers = [this.document.view, this.base, this.fields].map((each) => each.subscribe(scheduleSave));
+    addEventListener('pagehide', this.#save);
     addEventListener('beforeunload', onLeave);
     return () => {
-      removeEventListener('pagehide', save);
+      removeEventListener('pagehide', this.#save);
       removeEventListener('beforeunload', onLeave);
       unsubscribers.forEach((stop) => stop());
       clearTimeout(timer);
-      save();
+      this.#save();
     };
+  }
+
+  readonly #save = (): void => {
+    if (!this.#draftKey) return;
+    const content = { baseVersion: this.base.get().version, text: this.document.text, fields: this.fields.get() };
+    if (this.#isEdited()) return this.isDraftSaved.set(saveDraft({ ...this.#draftKey, ...content }));
+    deleteDraft(this.#draftKey);
+    this.isDraftSaved.set(true);
+    this.isRestored.set(false);
+  };
+
+  #isEdited(): boolean {
+    if (this.#isCreated) return false;
+    if (Object.values(this.fields.get()).some(Boolean)) return true;
+    const { text } = this.document;
+    const { text: published } = this.base.get();
+    if (text === (this.#requested?.text ?? published)) return false;
+    if (this.#requested || this.changes()?.length !== 0) return true;
+    // The order of fields is ignored only in an existing config.
+    return this.#draftKey?.kind !== undefined && compact(text) !== compact(published);
+  }
+
+  setFields(fields: DraftFields): void {
+    this.fields.set({ ...this.fields.get(), ...fields });
   }
 
   /** Undefined while the text is not valid JSON. */
@@ -111,10 +132,19 @@ export class EditSession {
   /** Call after publishing the user's text. Anything typed in the meantime becomes an edit of the new version. */
   markPublished(next: BaseVersion): void {
     this.base.set(next);
+    this.#save();
+  }
+
+  /** Ends the draft of a create form, which keeps showing its input until the next screen opens. */
+  markCreated(): void {
+    this.#isCreated = true;
+    this.#save();
   }
 
   discard(): void {
     this.document.replace(this.base.get().text);
+    this.fields.set({});
+    this.#save();
   }
 
   /**

@@ -1,9 +1,9 @@
 import { Button, Group, Stack, Text } from '@mantine/core';
 import { CopyableText } from '../../ui/copyable-text';
-import type { Draft } from './drafts';
+import type { DraftContent } from './drafts';
 
 interface OrphanedDraftProps {
-  readonly draft: Draft;
+  readonly draft: DraftContent;
   readonly onDiscard: () => void;
 }
 

@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { PublishedVersion, RequestedContent } from './edit-session';
+import type { PublishedVersion } from './edit-session';
 import { EditSession } from './edit-session';
-import type { DraftKey } from './drafts';
-import { draftOf, deleteDraft } from './drafts';
+import type { StoredDraftKey } from './drafts';
+import { draftIdOf, draftOf, deleteDraft } from './drafts';
 
 /**
  * Opens a published config or schema for editing, using this tab's draft if there is one. An older draft keeps its base
@@ -13,16 +13,15 @@ import { draftOf, deleteDraft } from './drafts';
  * something else, remount the component with a different React key.
  */
 export function useEditSession(
-  draftKey: DraftKey,
+  draftKey: StoredDraftKey,
   current: PublishedVersion | undefined,
   readVersion: (version: number) => Promise<PublishedVersion>,
-  requested?: RequestedContent,
 ) {
   const [draft, setDraft] = useState(() => draftOf(draftKey));
   const [editSession, setEditSession] = useState<EditSession>();
   const isBehind = draft !== undefined && current !== undefined && draft.baseVersion !== current.version;
   const { data, error, refetch } = useQuery({
-    queryKey: ['draft base', draftKey.projectId, draftKey.key, draft?.baseVersion],
+    queryKey: ['draft base', draftIdOf(draftKey), draft?.baseVersion],
     queryFn: () => readVersion(draft?.baseVersion ?? 1),
     enabled: editSession === undefined && isBehind,
     staleTime: Infinity,
@@ -30,7 +29,7 @@ export function useEditSession(
     retry: false,
   });
   const initial = isBehind ? data : current;
-  if (!editSession && initial) setEditSession(new EditSession(draftKey, initial, requested));
+  if (!editSession && initial) setEditSession(new EditSession(draftKey, initial));
   const discardDraft = (): void => {
     deleteDraft(draftKey);
     setDraft(undefined);

@@ -1,13 +1,12 @@
 import { Skeleton, Tabs } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
-import { configQuery, queryClient, revisionQuery } from '../../api/queries';
+import { configQuery, revisionQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
-import type { EditSession } from '../../editing/document/edit-session';
+import { EditSession } from '../../editing/document/edit-session';
 import { JsonEditor } from '../../editing/document/json-editor';
 import { schemaBundleQuery } from '../../editing/schema/schema-bundle';
-import { useEditSession } from '../../editing/document/use-edit-session';
 import { ConfigForm } from '../../editing/form/config-form';
 import '../../editing/form/form.css';
 import { pretty } from '../../json/json-tree';
@@ -27,29 +26,25 @@ export interface EditedItem {
 }
 
 export interface EditItemProps {
-  readonly requestId: string;
   readonly item: RequestedItem;
   readonly onEdited: (item: RequestedItem, edited: EditedItem) => void;
 }
 
 /** Edits the content that a change request proposes for one config, using the regular config editor. */
-export function EditItem({ requestId, item, onEdited }: EditItemProps) {
+export function EditItem({ item, onEdited }: EditItemProps) {
   const { projectId, key, expectedVersion, operation, content } = item;
   const isNew = operation === 'create';
-  const fetchVersion = (version: number) => queryClient.fetchQuery(revisionQuery(projectId, key, version));
   const baseQuery = useQuery({ ...revisionQuery(projectId, key, expectedVersion), enabled: !isNew });
   const currentQuery = useQuery({ ...configQuery(projectId, key), enabled: !isNew });
   const newConfig = { projectId, key, version: expectedVersion, content };
   const baseVersion = isNew ? newConfig : baseQuery.data;
   const current = isNew ? newConfig : currentQuery.data;
-  // The placeholder project ID keeps this draft out of the project's list of drafts.
-  const draftKey = { projectId: `request ${requestId}`, key: `${projectId} ${key}` };
-  const writtenPaths = item.patch?.filter(({ op }) => op !== 'test').map(({ path }) => path) ?? [];
-  const { editSession, error } = useEditSession(draftKey, baseVersion, fetchVersion, {
-    text: pretty(content.text),
-    writtenPaths,
-  });
-  const loadError = baseQuery.error ?? currentQuery.error ?? error;
+  const [editSession, setEditSession] = useState<EditSession>();
+  if (!editSession && baseVersion) {
+    const writtenPaths = item.patch?.filter(({ op }) => op !== 'test').map(({ path }) => path) ?? [];
+    setEditSession(new EditSession(undefined, baseVersion, { text: pretty(content.text), writtenPaths }));
+  }
+  const loadError = baseQuery.error ?? currentQuery.error;
   if (loadError && (!editSession || !current)) return <ErrorAlert error={loadError} />;
   if (!editSession || !current) return <Skeleton h={160} />;
   return (

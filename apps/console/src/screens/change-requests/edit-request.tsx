@@ -111,7 +111,6 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
       showsErrorsInline: true,
       successMessage: () => (approvalsNeeded > 0 ? 'Saved. The change request needs to be approved again.' : 'Saved.'),
       onDone: (saved) => {
-        for (const { editSession } of edits) editSession.discard();
         cacheRequest(saved);
         close();
       },
@@ -189,7 +188,7 @@ interface ItemCardProps extends Pick<EditItemProps, 'item' | 'onEdited'> {
   readonly request: ChangeRequestDetail;
 }
 
-function ItemCard({ request: { id, items }, item, onEdited }: ItemCardProps) {
+function ItemCard({ request: { items }, item, onEdited }: ItemCardProps) {
   const [wasOpened, setWasOpened] = useState(false);
   const needsMerge = item.expectedVersion !== item.currentVersion;
   const isOpen = items.length <= maxOpenEditors || needsMerge || wasOpened;
@@ -205,7 +204,7 @@ function ItemCard({ request: { id, items }, item, onEdited }: ItemCardProps) {
         {item.operation === 'delete' ? (
           'This config will be deleted.'
         ) : isOpen ? (
-          <EditItem requestId={id} item={item} onEdited={onEdited} />
+          <EditItem item={item} onEdited={onEdited} />
         ) : (
           <Button variant="default" me="auto" aria-label={`Edit ${item.key}`} onClick={() => setWasOpened(true)}>
             Edit

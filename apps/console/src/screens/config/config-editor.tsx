@@ -10,6 +10,7 @@ import { projectPermissionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../editing/document/edit-session';
 import { JsonEditor } from '../../editing/document/json-editor';
+import { RestoredDraft } from '../../editing/document/restored-draft';
 import { acceptsAnything, schemaBundleQuery } from '../../editing/schema/schema-bundle';
 import { createUndoKeyHandler } from '../../editing/document/undo-keys';
 import { ConfigForm } from '../../editing/form/config-form';
@@ -132,6 +133,7 @@ export function ConfigEditor(props: ConfigEditorProps) {
       }
     >
       <ConfigRequests current={current} />
+      <RestoredDraft editSession={editSession} />
       {state.isOutdated && (
         <NewerVersion configKey={current.key} current={current} editSession={editSession} state={state}>
           By <Person id={current.updatedBy} name={current.updatedByName} />

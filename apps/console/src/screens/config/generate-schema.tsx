@@ -24,7 +24,6 @@ export function GenerateSchema(props: GenerateSchemaProps) {
     <SchemaGenerator
       projectId={projectId}
       configKey={key}
-      draftKey={{ projectId: `rules of ${projectId}`, key }}
       values={values}
       subtitle="Review the generated schema. Once it is published, values of another type are rejected."
     >

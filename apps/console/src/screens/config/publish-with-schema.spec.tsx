@@ -51,7 +51,7 @@ describe('PublishWithSchema', () => {
           </button>
           <PublishWithSchema
             {...sharedProps}
-            generated={{ name: 'app', text, owner: 'shop', disabledReason: undefined, onSaved: () => undefined }}
+            generated={{ name: 'app', text, owner: 'shop', disabledReason: undefined }}
           />
         </>
       );

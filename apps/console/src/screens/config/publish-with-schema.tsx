@@ -34,7 +34,7 @@ type SavedSchema = Pick<ApiSchemas['SchemaDto'], 'id' | 'version'> & Pick<Genera
 
 /** Creates the schema, or updates it if it has changed since it was saved. */
 async function saveSchema(
-  { name, text, owner, onSaved }: GeneratedSchema,
+  { name, text, owner }: GeneratedSchema,
   previous: SavedSchema | undefined,
 ): Promise<SavedSchema> {
   if (previous?.name === name && previous.text === text && previous.owner === owner) return previous;
@@ -45,7 +45,6 @@ async function saveSchema(
     const body = { ...content, projectId: owner ?? null, expectedVersion: previous.version };
     return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId: previous.id }, header }, body }));
   });
-  onSaved(result);
   void queryClient.invalidateQueries({ queryKey: ['schemas'] });
   void queryClient.invalidateQueries({ queryKey: ['schema', result.id] });
   return { id: result.id, version: result.version, name, text, owner };

@@ -31,7 +31,11 @@ describe('an edit that only reorders fields', () => {
   it('is saved as a draft only where the order counts', () => {
     session.autosave()();
     expect(draftOf(current)).toBeUndefined();
-    session.autosave({ keepsOrder: true })();
-    expect(draftOf(current)?.text).toBe(reordered);
+    const schemaKey = { kind: 'schema', schemaId: 'ports' } as const;
+    const schemaSession = new EditSession(schemaKey, current);
+    schemaSession.document.replace(reordered);
+    schemaSession.autosave()();
+    expect(draftOf(schemaKey)?.text).toBe(reordered);
+    deleteDraft(schemaKey);
   });
 });

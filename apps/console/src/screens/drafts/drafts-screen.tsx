@@ -4,7 +4,7 @@ import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { changesetsQuery, projectPermissionsQuery } from '../../api/queries';
-import { useDrafts } from '../../editing/document/drafts';
+import { useAllDrafts, useDrafts } from '../../editing/document/drafts';
 import { undoTitle } from '../../editing/publishing/undo-title';
 import { useProjectFamily } from '../../ui/project-family';
 import { QueryView } from '../../ui/query-view';
@@ -16,14 +16,26 @@ import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
 import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
+import { DraftList } from './draft-list';
 import { PublishDrafts } from './publish-drafts';
 import { UndoDialog } from './undo-dialog';
+
+/** Lists the drafts in this browser tab outside of any project. */
+export function AllDraftsScreen() {
+  const drafts = useAllDrafts();
+  return (
+    <Screen title="Drafts" subtitle="This browser tab keeps your edits until you publish or discard them.">
+      {drafts.length > 0 ? <DraftList drafts={drafts} /> : <Empty icon="changes" title="No drafts" />}
+    </Screen>
+  );
+}
 
 /** Lists the unpublished drafts in this browser tab, and the project's published changesets. */
 export function DraftsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/changes' });
   const family = useProjectFamily(projectId);
   const drafts = useDrafts(...(family?.accessible.map(({ id }) => id) ?? [projectId]));
+  const otherDrafts = useAllDrafts().filter((draft) => draft.kind !== undefined || !drafts.includes(draft));
   const list = useInfiniteQuery(changesetsQuery(projectId));
   return (
     <Screen title="Drafts" subtitle="Publish drafts of several configs atomically, as one changeset.">
@@ -35,6 +47,12 @@ export function DraftsScreen() {
           <PublishDrafts family={family} drafts={drafts} />
         </Paper>
       )}
+      {otherDrafts.length > 0 && (
+        <Stack gap="xs">
+          <Title order={2}>Other drafts in this tab</Title>
+          <DraftList drafts={otherDrafts} />
+        </Stack>
+      )}
       <QueryView query={list}>
         {(items) =>
           items.length > 0 ? (
@@ -43,7 +61,7 @@ export function DraftsScreen() {
               <Changesets projectId={projectId} changesets={items} />
             </Stack>
           ) : (
-            drafts.length === 0 && (
+            drafts.length + otherDrafts.length === 0 && (
               <Empty icon="changes" title="No drafts">
                 <p>Edit configs without publishing them, and your drafts will appear here.</p>
                 <TextLink to="/projects/$projectId/configs" params={{ projectId }}>

@@ -8,7 +8,7 @@ import { hasCode, messageOf } from '../../api/problem';
 import { configQuery, queryClient, revisionQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import type { Draft, DraftKey } from '../../editing/document/drafts';
-import { draftOf, deleteDraft, saveDraft } from '../../editing/document/drafts';
+import { draftIdOf, draftOf, deleteDraft, saveDraft } from '../../editing/document/drafts';
 import { rebaseDraft } from '../../editing/document/rebase-draft';
 import { changesBetween } from '../../json/json-changes';
 import { patchBetween } from '../../api/json-patches';
@@ -56,8 +56,6 @@ function editableDraftOf(draftKey: DraftKey): EditableContent | undefined {
   return draft && { text: draft.text, replace: (text) => void saveDraft({ ...draft, text }) };
 }
 
-const idOf = ({ projectId, key }: DraftKey): string => `${projectId} ${key}`;
-
 const describeDrafts = (drafts: readonly Draft[]): string =>
   new Set(drafts.map(({ key }) => key)).size === 1 ? String(drafts[0]?.key) : `${drafts.length} configs`;
 
@@ -79,7 +77,7 @@ const toItem = ({ projectId, key, baseVersion, text }: Draft) => ({
 export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
   const [excludedIds, setExcludedIds] = useState<ReadonlySet<string>>(new Set());
   const reviews = useDraftReviews(drafts);
-  const selectedDrafts = drafts.filter((draft, index) => !excludedIds.has(idOf(draft)) && reviews[index]?.isReady);
+  const selectedDrafts = drafts.filter((draft, index) => !excludedIds.has(draftIdOf(draft)) && reviews[index]?.isReady);
   const targets = projectsOf(family, selectedDrafts);
   const approvals = useQueries({ queries: targets.map(({ id }) => projectProtectionQuery(id)) }).map(
     ({ data }) => data?.approvals ?? 0,
@@ -109,12 +107,12 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
       <Stack>
         {reviews.map((review) => (
           <DraftRow
-            key={idOf(review.draft)}
+            key={draftIdOf(review.draft)}
             family={family}
             review={review}
             previews={previews}
             isSelected={selectedDrafts.includes(review.draft)}
-            onToggle={() => toggle(idOf(review.draft))}
+            onToggle={() => toggle(draftIdOf(review.draft))}
           />
         ))}
         {separateTarget && (
@@ -254,7 +252,7 @@ function DraftRow({ family, review, previews, isSelected, onToggle }: DraftRowPr
   const { draft, base, isBaseGone, newerVersion, isReady } = review;
   const { projectId, key, text } = draft;
   const [project] = projectsOf(family, [draft]);
-  const rejected = previews.find((item) => idOf(item) === idOf(draft) && wouldBeRejected(item));
+  const rejected = previews.find((item) => draftIdOf(item) === draftIdOf(draft) && wouldBeRejected(item));
   const before = base && parseJson(base.content.text).root;
   const { root: after, syntaxErrors } = parseJson(text);
   return (

@@ -1,12 +1,11 @@
 import { formatOfFileName } from '@config-guardian/values';
 import { Button, Group, Tabs, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { checkAgainstSchema } from '../../api/content-check';
 import { Subject, useSubject } from '../../api/subject';
 import '../config/config.css';
-import { EditSession } from '../../editing/document/edit-session';
-import type { DraftKey } from '../../editing/document/drafts';
+import { type EditSession, toBaseVersion } from '../../editing/document/edit-session';
 import { JsonEditor } from '../../editing/document/json-editor';
 import type { SchemaBundle } from '../../editing/schema/schema-bundle';
 import { acceptsAnything, schemaBundleQuery } from '../../editing/schema/schema-bundle';
@@ -25,9 +24,7 @@ import { QueryView } from '../../ui/query-view';
 interface InitialContentProps {
   readonly schemaId: string;
   readonly configKey: string;
-  /** The key under which the draft is saved. */
-  readonly draftKey: DraftKey;
-  readonly onEditSessionCreated: (editSession: EditSession) => void;
+  readonly editSession: EditSession;
   readonly onValidated: (validity: Validity) => void;
   /** Generates a schema from the values. Undefined if the user lacks permission. */
   readonly onGenerateSchema?: (() => void) | undefined;
@@ -42,7 +39,7 @@ export interface Validity {
   readonly text?: string | undefined;
 }
 
-/** Edits the content of a new config, as a form or as JSON. It starts with the fields that the schema requires. */
+/** Edits the content of a new config, as a form or as JSON. Unless the user has edited it, it starts with the fields that the schema requires. */
 export function InitialContent(props: InitialContentProps) {
   return (
     <QueryView query={useQuery(schemaBundleQuery(props.schemaId))}>
@@ -55,20 +52,21 @@ function ContentEditor({
   schemaId,
   configKey,
   bundle,
-  draftKey,
-  onEditSessionCreated,
+  editSession,
   onValidated,
   onGenerateSchema,
 }: InitialContentProps & { readonly bundle: SchemaBundle }) {
-  const [editSession] = useState(() => {
-    const initial = initialValue(compileBundle(bundle), {
-      kind: !acceptsAnything(bundle) ? undefined : formatOfFileName(configKey) === 'text' ? 'string' : 'object',
-      isForm: true,
-    });
-    return new EditSession(draftKey, { version: 0, content: new JsonText(initial) });
-  });
   const { document } = editSession;
-  useEffect(() => editSession.autosave(), [editSession]);
+  const [initial] = useState(() => {
+    const kind = !acceptsAnything(bundle) ? undefined : formatOfFileName(configKey) === 'text' ? 'string' : 'object';
+    const content = new JsonText(initialValue(compileBundle(bundle), { kind, isForm: true }));
+    return toBaseVersion({ version: 0, content });
+  });
+  useLayoutEffect(() => {
+    if (editSession.changes()?.length === 0) editSession.fastForward(initial);
+    else editSession.base.set(initial);
+  }, [editSession, initial]);
+  const isInitialized = useSubject(editSession.base) === initial;
   const [fieldErrors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
   const { text, parsed } = useSubject(document.view);
   const isInputComplete = useSubject(document.incompleteFields).size === 0;
@@ -82,7 +80,6 @@ function ContentEditor({
     };
   }, [parsed, validation]);
   useEffect(() => fieldErrors.set(byPointer), [fieldErrors, byPointer]);
-  useEffect(() => onEditSessionCreated(editSession), [editSession, onEditSessionCreated]);
   const [error] = validation?.errors ?? [];
   const disabledReason = !parsed.root
     ? `Invalid JSON: ${diagnostics[0]?.message}`
@@ -96,6 +93,8 @@ function ContentEditor({
     () => onValidated({ disabledReason, isValidated, text: validation?.text }),
     [disabledReason, isValidated, validation?.text, onValidated],
   );
+  // Fields choose their controls when they mount, so they must not see the initial values of the previous schema.
+  if (!isInitialized) return null;
   return (
     <Tabs defaultValue="form" keepMounted={false}>
       <Tabs.List mb={4}>

@@ -8,9 +8,10 @@ import { useAction } from '../../api/actions';
 import { retryWrite } from '../../api/retry-write';
 import { queryClient } from '../../api/queries';
 import { useDryRun } from '../../api/dry-run';
-import type { EditSession } from '../../editing/document/edit-session';
-import { toBaseVersion } from '../../editing/document/edit-session';
-import { deleteDraft, saveDraft, useDraftText } from '../../editing/document/drafts';
+import { useSubject } from '../../api/subject';
+import { EditSession } from '../../editing/document/edit-session';
+import type { EditedDocument } from '../../editing/document/edited-document';
+import { RestoredDraft } from '../../editing/document/restored-draft';
 import { ImportButton, importInto } from '../import/import-button';
 import type { ImportedFile } from '../import/read-file';
 import { JsonText } from '../../json/json-text';
@@ -43,23 +44,27 @@ const hasInvalidCharacter = (key: string): boolean => /[^\w.-]/.test(key);
 
 export function NewConfigScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/new-config' });
+  // The router reuses this component across projects. The React key resets its state.
+  return <NewConfigForm key={projectId} projectId={projectId} />;
+}
+
+function NewConfigForm({ projectId }: { readonly projectId: string }) {
   const form = useNewConfig(projectId);
-  const { key, setKey, schemaId, setSchemaId, editSession, setEditSession, importedFile, draftKeyOf } = form;
+  const { key, schemaId, setSchemaId, editSession, importedFile } = form;
   const baseProjectId = useBaseProjectId(projectId);
   const canGenerateSchema = useSchemaPermissions().canEdit(baseProjectId);
   const [isGeneratingSchema, setIsGeneratingSchema] = useState(false);
   const onSchemaSaved = (id: string): void => {
-    form.switchToSchema(id);
+    setSchemaId(id);
     setIsGeneratingSchema(false);
   };
   const { contentRef, buttonRowProps } = useSteadyHeight();
-  const { root } = editSession?.document.view.get().parsed ?? {};
+  const { root } = editSession.document.view.get().parsed;
   if (isGeneratingSchema && root)
     return (
       <SchemaGenerator
         projectId={projectId}
         configKey={key}
-        draftKey={draftKeyOf('rules')}
         values={root}
         subtitle="Review the generated schema and save it. Other configs can use it too."
       >
@@ -79,16 +84,9 @@ export function NewConfigScreen() {
       }
     >
       <Stack maw="46rem">
-        <KeyInput value={key} onChange={setKey} />
-        <SchemaChoice
-          projectId={projectId}
-          value={schemaId || null}
-          onChange={(selectedSchemaId) => {
-            // The content was written for the previous schema.
-            setEditSession(undefined);
-            setSchemaId(selectedSchemaId ?? '');
-          }}
-        />
+        <RestoredDraft editSession={editSession} />
+        <KeyInput value={key} onChange={(next) => editSession.setFields({ key: next })} />
+        <SchemaChoice projectId={projectId} value={schemaId || null} onChange={setSchemaId} />
         {!schemaId && importedFile && (
           <>
             <Text size="sm" role="status">
@@ -111,8 +109,7 @@ export function NewConfigScreen() {
                 key={schemaId}
                 schemaId={schemaId}
                 configKey={key}
-                draftKey={draftKeyOf(`content by ${schemaId}`)}
-                onEditSessionCreated={setEditSession}
+                editSession={editSession}
                 onValidated={form.setValidity}
                 onGenerateSchema={canGenerateSchema ? () => setIsGeneratingSchema(true) : undefined}
               />
@@ -127,69 +124,69 @@ export function NewConfigScreen() {
 
 type NewConfig = ReturnType<typeof useNewConfig>;
 
-/** The key, schema and content, which are saved as drafts until the config is created. */
+const notValidated: Validity = { disabledReason: undefined, isValidated: false };
+
+/** The key, the schema and the content are one draft. The content stays when the schema changes. */
 function useNewConfig(projectId: string) {
-  const draftKeyOf = (field: string) => ({ projectId: `new config in ${projectId}`, key: field });
-  const [key, setKey] = useDraftText(draftKeyOf('key'));
-  const [schemaId, setSchemaId] = useDraftText(draftKeyOf('schema'));
-  const [editSession, setEditSession] = useState<EditSession>();
-  const [validity, setValidity] = useState<Validity>({ disabledReason: undefined, isValidated: false });
-  const { importedFile, isImporting, setImported } = useImportedFile(editSession, schemaId);
-  const discard = (): void => {
-    editSession?.discard();
-    setEditSession(undefined);
-    setImported(undefined);
-    setKey('');
-    setSchemaId('');
+  const [editSession] = useState(
+    () => new EditSession({ kind: 'new-config', projectId }, { version: 0, content: new JsonText('{}') }),
+  );
+  useEffect(() => editSession.autosave(), [editSession]);
+  const { key = '', schemaId = '' } = useSubject(editSession.fields);
+  const [validity, setValidity] = useState(notValidated);
+  const setSchemaId = (id: string | null): void => {
+    if (id !== schemaId) setValidity(notValidated);
+    editSession.setFields({ schemaId: id ?? '' });
   };
-  /** Carries the draft content over to the newly generated schema. */
-  const switchToSchema = (newSchemaId: string): void => {
-    saveDraft({ ...draftKeyOf(`content by ${newSchemaId}`), baseVersion: 0, text: editSession?.document.text ?? '' });
-    deleteDraft(draftKeyOf(`content by ${schemaId}`));
-    setEditSession(undefined);
+  const { importedFile, isImporting, setImported } = useImportedFile(editSession.document, schemaId);
+  const discard = (): void => {
+    editSession.discard();
     setImported(undefined);
-    setSchemaId(newSchemaId);
   };
   const importFile = (file: ImportedFile): void => {
     setImported({ file });
-    if (!key) setKey(suggestKey(file.name));
+    if (!key) editSession.setFields({ key: suggestKey(file.name) });
   };
   return {
     projectId,
-    draftKeyOf,
     key,
-    setKey,
     schemaId,
     setSchemaId,
     editSession,
-    setEditSession,
     validity,
     setValidity,
     importedFile,
     isImporting,
     importFile,
     discard,
-    switchToSchema,
   };
 }
 
-/** The file fills the editor of each schema that the user selects, once. */
-function useImportedFile(editSession: EditSession | undefined, schemaId: string) {
-  const [imported, setImported] = useState<{ readonly file: ImportedFile; readonly appliedTo?: string }>();
-  const pendingFile = imported?.appliedTo === schemaId ? undefined : imported?.file;
+interface FileImport {
+  readonly file: ImportedFile;
+  /** The schema that the file was last read for, and the resulting text. */
+  readonly result?: { readonly schemaId: string; readonly text: string };
+}
+
+/** A schema decides the types of the file's values, so the file is read again for each one, until the user edits it. */
+function useImportedFile(document: EditedDocument, schemaId: string) {
+  const [imported, setImported] = useState<FileImport>();
+  const { file, result } = imported ?? {};
+  const isImporting = file !== undefined && schemaId !== '' && result?.schemaId !== schemaId;
   useEffect(() => {
-    if (!pendingFile || !editSession) return undefined;
+    if (!isImporting) return undefined;
+    if (result && result.text !== document.text) return setImported(undefined);
     let isActive = true;
-    importInto(editSession.document, pendingFile, schemaId).then(
-      () => isActive && setImported({ file: pendingFile, appliedTo: schemaId }),
+    importInto(document, file, schemaId).then(
+      () => isActive && setImported({ file, result: { schemaId, text: document.text } }),
       (error: unknown) => {
         notifyError(error);
         if (isActive) setImported(undefined);
       },
     );
     return () => void (isActive = false);
-  }, [pendingFile, editSession, schemaId]);
-  return { importedFile: imported?.file, isImporting: pendingFile !== undefined, setImported };
+  }, [isImporting, file, result, document, schemaId]);
+  return { importedFile: file, isImporting, setImported };
 }
 
 const KeyInput = ({ value, onChange }: { readonly value: string; readonly onChange: (key: string) => void }) => (
@@ -213,9 +210,9 @@ function findDisabledReason({ key, schemaId, isImporting, validity }: NewConfig)
 }
 
 function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig } & StackProps) {
-  const { projectId, key, schemaId, editSession, validity, draftKeyOf, discard } = form;
+  const { projectId, key, schemaId, editSession, validity, discard } = form;
   const navigate = useNavigate();
-  const buildConfig = () => ({ key, schemaId, content: new JsonText(editSession?.document.text ?? '') });
+  const buildConfig = () => ({ key, schemaId, content: new JsonText(editSession.document.text) });
   const create = useAction({
     mutationFn: (intent: WriteIntent) => {
       const body = { ...buildConfig(), ...intent };
@@ -224,9 +221,7 @@ function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig }
       );
     },
     onSuccess: (created) => {
-      editSession?.markPublished(toBaseVersion(created));
-      deleteDraft(draftKeyOf('key'));
-      deleteDraft(draftKeyOf('schema'));
+      editSession.markCreated();
       void queryClient.invalidateQueries({ queryKey: ['project', projectId, 'configs'] });
       reportPublished(`Version ${created.version} published.`, [created]);
     },
@@ -245,7 +240,7 @@ function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig }
   const dryRun = useDryRun(content ? [{ projectId, key, operation: 'create', schemaId, content }] : []);
   return (
     <>
-      <OfferSecrets contentOf={() => editSession?.document} />
+      <OfferSecrets contentOf={() => editSession.document} />
       <Stack {...buttonRowProps}>
         <PublishActions
           dryRun={dryRun}
@@ -265,7 +260,7 @@ function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig }
             discard();
             void navigate({ to: '/projects/$projectId/configs', params: { projectId } });
           }}
-          onBack={key || schemaId ? discard : undefined}
+          onBack={key || schemaId || editSession.changes()?.length !== 0 ? discard : undefined}
           backLabel="Discard"
         />
       </Stack>

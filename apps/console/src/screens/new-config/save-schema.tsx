@@ -26,7 +26,6 @@ export function SaveSchema({ generated, onSaved, onBack }: SaveSchemaProps) {
     {
       invalidates: [['schemas']],
       successMessage: () => 'Schema saved. Now create the config.',
-      onDone: generated.onSaved,
       showsErrorsInline: true,
     },
   );

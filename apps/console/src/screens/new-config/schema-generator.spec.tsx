@@ -2,6 +2,7 @@
 import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
 import { screen } from '@testing-library/react';
 import { mockApi, renderPage } from '../../../test/render-page';
+import { hasDrafts } from '../../editing/document/drafts';
 import type { JsonNode } from '../../json/json-tree';
 import { parseJson } from '../../json/json-tree';
 import { SchemaGenerator } from './schema-generator';
@@ -9,20 +10,14 @@ import { SchemaGenerator } from './schema-generator';
 describe('SchemaGenerator', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  it('proposes a name with the project, and keeps edits across a reload until the values change', async () => {
+  it('proposes a name with the project, and stores no draft that the Drafts screen could not link to', async () => {
     mockApi({
       'GET /v1/auth/me': { isAdmin: false, roles: [{ projectId: 'shop', projectName: 'Shop', role: 'admin' }] },
       'GET /v1/projects/shop': { id: 'shop', name: 'Shop', parentId: null, environment: null },
     });
     const renderGenerator = (values: string) => {
       const Page = () => (
-        <SchemaGenerator
-          projectId="shop"
-          configKey="app"
-          draftKey={{ projectId: 'rules of shop', key: 'app' }}
-          values={parseJson(values).root as JsonNode}
-          subtitle=""
-        >
+        <SchemaGenerator projectId="shop" configKey="app" values={parseJson(values).root as JsonNode} subtitle="">
           {({ text }) => <output>{text}</output>}
         </SchemaGenerator>
       );
@@ -32,15 +27,12 @@ describe('SchemaGenerator', () => {
     const isRequired = async (): Promise<boolean> =>
       (await screen.findByRole<HTMLInputElement>('checkbox', { name: 'port is required' })).checked;
 
-    const first = renderGenerator('{"port":80}');
+    const page = renderGenerator('{"port":80}');
     await screen.findByDisplayValue('Shop.app');
     expect(await isRequired()).toBe(false);
-    await first.user.click(screen.getByRole('checkbox', { name: 'port is required' }));
-    first.unmount();
-    const second = renderGenerator('{"port":80}');
+    await page.user.click(screen.getByRole('checkbox', { name: 'port is required' }));
     expect(await isRequired()).toBe(true);
-    second.unmount();
-    renderGenerator('{"port":80,"host":"shop"}');
-    expect(await isRequired()).toBe(false);
+    page.unmount();
+    expect(hasDrafts()).toBe(false);
   });
 });

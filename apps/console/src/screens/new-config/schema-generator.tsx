@@ -2,10 +2,7 @@ import { inferSchema, jsonText, parseStored } from '@config-guardian/values';
 import { Group, Stack, TextInput } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
-import type { PublishedVersion } from '../../editing/document/edit-session';
-import { toBaseVersion, EditSession } from '../../editing/document/edit-session';
-import type { DraftKey } from '../../editing/document/drafts';
-import { draftOf, deleteDraft } from '../../editing/document/drafts';
+import { EditSession } from '../../editing/document/edit-session';
 import { JsonText } from '../../json/json-text';
 import type { JsonNode } from '../../json/json-tree';
 import { textOf } from '../../json/json-tree';
@@ -28,29 +25,21 @@ export interface GeneratedSchema {
   readonly owner: Owner | undefined;
   /** The reason why the schema cannot be saved yet, if any. */
   readonly disabledReason: string | undefined;
-  /** Call after saving the schema, to delete its draft. */
-  readonly onSaved: (saved: PublishedVersion) => void;
 }
 
 interface SchemaGeneratorProps {
   /** The config's project. */
   readonly projectId: string;
   readonly configKey: string;
-  /** The key under which the schema's draft is saved. */
-  readonly draftKey: DraftKey;
   readonly values: JsonNode;
   readonly subtitle: string;
   /** Renders the actions for the schema. */
   readonly children: (schema: GeneratedSchema) => ReactNode;
 }
 
-/** Hashes the generated schema into a pseudo version, because a draft is identified by its base version. */
-const hashSchema = (schema: string): number =>
-  [...schema].reduce((sum, character) => (Math.imul(sum, 31) + (character.codePointAt(0) ?? 0)) | 0, 0);
-
 /** Generates a schema from a config's values, and lets the user edit it before it is saved. */
 export function SchemaGenerator(props: SchemaGeneratorProps) {
-  const { projectId, configKey, draftKey, values, subtitle, children } = props;
+  const { projectId, configKey, values, subtitle, children } = props;
   const proposedName = useProposedSchemaName(projectId, configKey);
   const [editedName, setEditedName] = useState<string>();
   const name = editedName ?? proposedName;
@@ -59,12 +48,8 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
   const isPlainData = useIsPlainData();
   const [{ editSession, previewValues }] = useState(() => {
     const inferred = jsonText(inferSchema(parseStored(textOf(values)), { isPlainData }));
-    const version = hashSchema(inferred);
-    // The draft keeps the user's edits to this generated schema across a reload. A draft of a schema that was
-    // generated from other values would hide the new schema, so delete such a draft.
-    if (draftOf(draftKey)?.baseVersion !== version) deleteDraft(draftKey);
     return {
-      editSession: new EditSession(draftKey, { version, content: new JsonText(inferred) }),
+      editSession: new EditSession(undefined, { version: 0, content: new JsonText(inferred) }),
       previewValues: withSecretPlaceholders(textOf(values), isPlainData),
     };
   });
@@ -92,13 +77,7 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
           values={previewValues}
           onTabChange={setSearch}
         />
-        {children({
-          name,
-          text: draft.text,
-          owner,
-          disabledReason,
-          onSaved: (saved) => editSession.markPublished(toBaseVersion(saved)),
-        })}
+        {children({ name, text: draft.text, owner, disabledReason })}
       </Stack>
     </Screen>
   );

@@ -2,9 +2,10 @@ import { Button, Group, Stack, Text, TextInput } from '@mantine/core';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useCallback, useState } from 'react';
 import { api, dataOf } from '../../api/client';
+import { useSubject } from '../../api/subject';
 import { useChange } from '../../ui/use-change';
-import { toBaseVersion, EditSession } from '../../editing/document/edit-session';
-import { deleteDraft, useDraftText } from '../../editing/document/drafts';
+import { EditSession } from '../../editing/document/edit-session';
+import { RestoredDraft } from '../../editing/document/restored-draft';
 import { JsonText } from '../../json/json-text';
 import { pretty } from '../../json/json-tree';
 import type { SchemaSearch } from '../../editing/schema-table/schema-search';
@@ -33,14 +34,11 @@ const exampleSchema = pretty(
   }),
 );
 
-const draftKeyOf = (field: 'name' | 'description' | 'content') => ({ projectId: 'new schema', key: field });
-
 export function NewSchemaScreen() {
-  const [name, setName] = useDraftText(draftKeyOf('name'));
-  const [description, setDescription] = useDraftText(draftKeyOf('description'));
   const [editSession] = useState(
-    () => new EditSession(draftKeyOf('content'), { version: 0, content: new JsonText(exampleSchema) }),
+    () => new EditSession({ kind: 'new-schema' }, { version: 0, content: new JsonText(exampleSchema) }),
   );
+  const { name = '', description = '' } = useSubject(editSession.fields);
   const draft = useSchemaDraft(editSession);
   const { project, ...search } = useSearch({ from: '/new-schema' });
   const [owner, setOwner] = useNewOwner(project);
@@ -60,11 +58,7 @@ export function NewSchemaScreen() {
     {
       invalidates: [['schemas']],
       successMessage: () => 'Schema created.',
-      onDone: (created) => {
-        editSession.markPublished(toBaseVersion(created));
-        deleteDraft(draftKeyOf('name'));
-        deleteDraft(draftKeyOf('description'));
-      },
+      onDone: () => editSession.markCreated(),
       showsErrorsInline: true,
     },
   );
@@ -73,16 +67,12 @@ export function NewSchemaScreen() {
   const onSuccess = ({ id: schemaId }: { readonly id: string }): void =>
     void navigate({ to: '/schemas/$schemaId', params: { schemaId }, replace: true });
   const disabledReason = validateNewSchema(name, draft, owner);
-  const discard = (): void => {
-    setName('');
-    setDescription('');
-    editSession.discard();
-  };
   return (
     <Screen
       title="Create schema"
       subtitle="A schema validates configs, and provides the labels and help text for their form."
     >
+      <RestoredDraft editSession={editSession} />
       <Stack>
         <Group align="flex-start">
           <TextInput
@@ -91,14 +81,14 @@ export function NewSchemaScreen() {
             className="grow"
             autoFocus
             value={name}
-            onChange={(event) => setName(event.currentTarget.value)}
+            onChange={(event) => editSession.setFields({ name: event.currentTarget.value })}
           />
           <TextInput
             label="Description"
             placeholder="Optional"
             className="grow"
             value={description}
-            onChange={(event) => setDescription(event.currentTarget.value)}
+            onChange={(event) => editSession.setFields({ description: event.currentTarget.value })}
           />
           <OwnerChoice value={owner} onChange={setOwner} />
         </Group>
@@ -119,7 +109,7 @@ export function NewSchemaScreen() {
             Create schema
           </Button>
           {(name || description || draft.text !== exampleSchema) && (
-            <Button variant="subtle" color="gray" onClick={discard}>
+            <Button variant="subtle" color="gray" onClick={() => editSession.discard()}>
               Discard
             </Button>
           )}

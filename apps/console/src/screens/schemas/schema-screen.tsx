@@ -13,6 +13,7 @@ import type { EditSession } from '../../editing/document/edit-session';
 import { toBaseVersion } from '../../editing/document/edit-session';
 import { schemaBundleQuery } from '../../editing/schema/schema-bundle';
 import { OrphanedDraft } from '../../editing/document/orphaned-draft';
+import { RestoredDraft } from '../../editing/document/restored-draft';
 import { useEditSession } from '../../editing/document/use-edit-session';
 import { JsonText } from '../../json/json-text';
 import { compact, pretty } from '../../json/json-tree';
@@ -49,7 +50,7 @@ export function SchemaScreen() {
 
 function SchemaLoader({ schemaId }: { schemaId: string }) {
   const { data, error, refetch } = useQuery(schemaQuery(schemaId));
-  const { editSession, draft, ...session } = useEditSession({ projectId: 'schemas', key: schemaId }, data, (version) =>
+  const { editSession, draft, ...session } = useEditSession({ kind: 'schema', schemaId }, data, (version) =>
     queryClient.fetchQuery(schemaVersionQuery(schemaId, version)),
   );
   const orphanedDraft = draft && <OrphanedDraft draft={draft} onDiscard={session.discardDraft} />;
@@ -125,6 +126,7 @@ function Editor({ current, editSession }: EditorProps) {
         )
       }
     >
+      <RestoredDraft editSession={editSession} />
       {isOutdated && !matchesBase && (
         <NewerVersion
           configKey={undefined}

@@ -14,7 +14,7 @@ export function useSchemaDraft(editSession: EditSession) {
     (): readonly Diagnostic[] => parsed.syntaxErrors.map((error) => ({ ...error, severity: 'error' })),
     [parsed.syntaxErrors],
   );
-  useEffect(() => editSession.autosave({ keepsOrder: true }), [editSession]);
+  useEffect(() => editSession.autosave(), [editSession]);
   return { text, parsed, isInputComplete, diagnostics };
 }
 
