@@ -9453,7 +9453,7 @@ paths:
         - Configs
   /v1/projects/{projectId}/import:
     post:
-      description: 'Imports a JSON or YAML export file into the project. Configs that are not in the file are left unchanged. The whole file is validated first and then applied as a series of atomic changesets. Requires the `editor` role, or `admin` to create configs and schemas. New schemas are owned by the project, unless a system administrator imports them. A `$template` is a template only in a config with `"hasTemplates": true`, as an export writes it. A config with `expectedVersion`, such as the `previousVersion` of a dry run, replaces only that version. With null, it can only be created.'
+      description: 'Imports a JSON or YAML export file into the project. Configs that are not in the file are left unchanged. The whole file is validated first and then applied as a series of atomic changesets. Requires the `editor` role, or `admin` to create configs and schemas. New schemas are owned by the base project. A `$template` is a template only in a config with `"hasTemplates": true`, as an export writes it. A config with `expectedVersion`, such as the `previousVersion` of a dry run, replaces only that version. With null, it can only be created.'
       operationId: importConfigs
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -12917,6 +12917,24 @@ components:
         - name
         - configs
         - instances
+    DependentConfigsDto:
+      type: object
+      properties:
+        count:
+          type: integer
+          example: 1
+          description: Their number, including those that are not named.
+          format: int64
+        names:
+          example:
+            - limits in checkout/production
+          description: The first few in the projects that you can see, for display.
+          type: array
+          items:
+            type: string
+      required:
+        - count
+        - names
     RevokedTokenDto:
       type: object
       properties:
@@ -13105,6 +13123,10 @@ components:
           example: 1
           description: For a schema, the number of open or scheduled change requests that need it. Absent if there are none.
           format: int64
+        deletedConfigs:
+          description: For a schema, the deleted configs that last used it. Restoring them then needs another schema. Absent if there are none.
+          allOf:
+            - $ref: "#/components/schemas/DependentConfigsDto"
         tokens:
           description: For a user, their API tokens that have not expired. Absent if there are none.
           type: array
@@ -19783,7 +19805,7 @@ components:
           maxLength: 200
           pattern: \S
           example: checkout
-          description: Must be unique. Leading and trailing whitespace is trimmed.
+          description: Must be unique. A new name must not contain `/`. Leading and trailing whitespace is trimmed.
         description:
           type: string
           nullable: true
@@ -22683,7 +22705,7 @@ components:
           maxLength: 200
           pattern: \S
           example: checkout
-          description: Must be unique. Leading and trailing whitespace is trimmed.
+          description: Must be unique. A new name must not contain `/`. Leading and trailing whitespace is trimmed.
         description:
           type: string
           nullable: true
@@ -22861,7 +22883,7 @@ components:
           maxLength: 200
           pattern: \S
           example: production
-          description: Must be unique within the project. Leading and trailing whitespace is trimmed.
+          description: Must be unique within the project, must not be `base`, and must not contain `/`. Leading and trailing whitespace is trimmed.
         like:
           type: string
           example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41

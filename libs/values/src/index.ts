@@ -54,6 +54,7 @@ export { compareEnvironments, isProductionName, stageOfEnvironment, stageRankOf 
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
 export { chatEventTypes, isChatFormat } from './product/chat-events';
 export { anyJsonSchemaId } from './product/any-json-schema';
+export { findNameProblem } from './product/project-name';
 export { chooseSchemaName, isNameOrNumbered } from './product/schema-name';
 export { describeProxyResponse, isNodeProblem } from './product/proxy-response';
 export { countInstances, describePendingRestarts, formatApp, groupByInstance } from './product/instances';

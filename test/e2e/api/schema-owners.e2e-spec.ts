@@ -55,6 +55,31 @@ describe('a project admin', () => {
     expect(audit.body.items[0]).toMatchObject({ summary: `update schema ${schema.name}`, outcome: 'applied' });
   });
 
+  it("can tighten one that a system administrator's import created", async () => {
+    const name = unique('imported');
+    const file = { format: 1, schemas: { [name]: portSchema }, configs: {} };
+    await world.asAdmin('post', `/v1/projects/${shop?.id}/import`).send(file).expect(200);
+    const [{ id }] = (await world.as(owner, 'get', `/v1/schemas?q=${name}`).expect(200)).body.items;
+    await world.as(owner, 'put', `/v1/schemas/${id}`).send({ content: stricter, expectedVersion: 1 }).expect(200);
+  });
+
+  it('sees which deleted configs need one before deleting it, by name only in their own projects', async () => {
+    const schema = await anOwnedSchema();
+    const [own, foreign] = [shop as TestProject, other as TestProject];
+    const [key, recreated] = [unique('gone'), unique('back')];
+    for (const [project, name] of [
+      [own, key],
+      [own, recreated],
+      [foreign, key],
+    ] as const) {
+      await world.aConfig(project, schema, name, { port: 80 });
+      await world.asAdmin('delete', `/v1/projects/${project.id}/configs/${name}`).expect(204);
+    }
+    await world.aConfig(own, await world.aSchema(), recreated);
+    const { body } = await world.as(owner, 'delete', `${schema.path}?dryRun=true`).expect(200);
+    expect(body.deletedConfigs).toEqual({ count: 2, names: [`${key} in ${own.name}`] });
+  });
+
   it('can list and restore deleted ones', async () => {
     const schema = await anOwnedSchema();
     await world.as(owner, 'delete', schema.path).expect(204);

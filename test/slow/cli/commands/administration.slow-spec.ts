@@ -213,7 +213,7 @@ it('project create and rename treat PROJECT/NAME as an environment', async () =>
   const { body } = await world.asAdmin('get', `/v1/projects/${id}/environments`).expect(200);
   expect(body.items).toMatchObject([{ name: 'production' }]);
   const created = await shell.cg('project', 'create', `${name}/production`);
-  expect(created).toMatchObject({ code: 2, out: '', err: like(/is already an environment/) });
+  expect(created).toMatchObject({ code: 2, out: '', err: like(/must not contain "\/"/) });
 });
 
 it('schema create and change print the warnings about keywords that have no effect', async () => {

@@ -138,6 +138,12 @@ describe('a first run', () => {
     expect(await withoutChanges(() => init(...bothFiles))).toMatchObject({ code: 1, err: like(message) });
   });
 
+  it('changes nothing if the last file is for an environment named base', async () => {
+    shell.write('base.env', 'A=1\n');
+    const result = await withoutChanges(() => init(...bothFiles, 'base.env'));
+    expect(result).toMatchObject({ code: 2, err: like(/base\.env must not be "base"/) });
+  });
+
   it('settles the risks of values before it changes anything', async () => {
     shell.write('production.env', 'BANNER={cipher}abc\n');
     expect(await withoutChanges(() => init(...bothFiles))).toMatchObject({ code: 2, err: like(/cipher-unresolved/) });

@@ -16,9 +16,7 @@ export type ResourceKind = 'project' | 'config' | 'other';
 
 /** Describes what else is deleted with a resource, and how many processes use it. */
 export function describeUsage(preview: DeletionPreview, kind: ResourceKind): readonly string[] {
-  if (preview.changeRequests)
-    return [`${formatCount(preview.changeRequests, 'open change request')} cannot be published without it.`];
-  if (kind === 'other') return describeUserImpact(preview);
+  if (kind === 'other') return [...describeSchemaImpact(preview), ...describeUserImpact(preview)];
   const { configs, environments, unreachableNodes = [] } = preview;
   const warnings = unreachableNodes.map(describeUnreachableNode);
   if (kind === 'config')
@@ -39,6 +37,18 @@ export function describeUsage(preview: DeletionPreview, kind: ResourceKind): rea
     `In use by ${describeInstances(preview.instances)}.`,
     ...warnings,
   ];
+}
+
+function describeSchemaImpact({ changeRequests, deletedConfigs }: DeletionPreview): readonly string[] {
+  const lines: string[] = [];
+  if (changeRequests)
+    lines.push(`${formatCount(changeRequests, 'open change request')} cannot be published without it.`);
+  if (deletedConfigs) {
+    const { count, names } = deletedConfigs;
+    lines.push(`Restoring ${formatCount(count, 'deleted config')} will need another schema.`);
+    lines.push(...names.map((name) => `- ${name}`));
+  }
+  return lines;
 }
 
 /** Lists what a deleted user leaves behind. */

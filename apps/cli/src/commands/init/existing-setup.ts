@@ -1,4 +1,5 @@
 // Reads what exists already, on the server and in the working directory, and refuses what `cg init` could not finish.
+import { findNameProblem } from '@config-guardian/values';
 import type { JsonObject } from '@config-guardian/values';
 import { readOptionsFile } from '../../agent/settings/settings-file';
 import type { Api } from '../../api/api';
@@ -95,6 +96,13 @@ async function findTarget(
   storedSecrets: readonly string[],
 ): Promise<Target> {
   const label = file.environment === undefined ? name : `${name}/${file.environment}`;
+  // The server would reject the name only after the project and other environments have been created.
+  const nameProblem = !project && file.environment && findNameProblem({ name: file.environment, isEnvironment: true });
+  if (nameProblem)
+    abortCommand(
+      'failed',
+      `The environment of ${file.path} ${nameProblem}. Leave it out, or specify another, as in development=${file.path}`,
+    );
   const paths = localPathsOf(name, file);
   if (project?.parentId) await requireAdmin(api, project, label);
   const apiKey = readKeyFile(paths.keyFile);

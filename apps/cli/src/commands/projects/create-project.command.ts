@@ -8,7 +8,6 @@ import { defineCommand, withContext } from '../shared/command';
 import type { Context } from '../shared/command';
 import type { IfMissingOptions } from '../shared/if-missing';
 import { ifMissingOption, unlessExisting } from '../shared/if-missing';
-import { requireProjectName } from './project-names';
 import type { CreatedProject } from './show-copy';
 import { showCopy } from './show-copy';
 import { showKey } from './show-key';
@@ -35,7 +34,6 @@ export const createProjectCommand = (): Command =>
     .action(
       withContext(async (context, name: string, options: Options) => {
         const { api, out } = context;
-        await requireProjectName(api, name);
         const created = await unlessExisting(createProject(api, name, options), options);
         if (!created) return reportExisting(context, name);
         if (options.like !== undefined) return showCopy(context, created, { label: name, sourceLabel: options.like });

@@ -1,7 +1,7 @@
 import type { Api } from '../../api/api';
 import type { Project } from '../../api/find-project';
 import { findProject } from '../../api/find-project';
-import { requireProjectName, resolveNewName } from './project-names';
+import { resolveNewName } from './project-names';
 
 const shop = { id: 'p1', name: 'shop', parentId: null } as Project;
 const blog = { id: 'p2', name: 'blog', parentId: null } as Project;
@@ -15,17 +15,6 @@ const apiWith = (...projects: readonly Project[]): Api =>
 const api = apiWith(shop, blog, production);
 
 describe('project names with a slash', () => {
-  it('rejects a project name that addresses an environment', async () => {
-    await expect(requireProjectName(api, 'shop/production')).rejects.toThrow('is already an environment');
-    await expect(resolveNewName(api, blog, 'shop/production')).rejects.toThrow('is already an environment');
-  });
-
-  it('accepts any other name', async () => {
-    expect(await resolveNewName(api, blog, 'shop/qa')).toBe('shop/qa');
-    expect(await resolveNewName(api, blog, 'team/blog')).toBe('team/blog');
-    expect(await resolveNewName(api, blog, 'blog/old')).toBe('blog/old');
-  });
-
   it('renames an environment only within its project', async () => {
     expect(await resolveNewName(api, production, 'shop/live')).toBe('live');
     await expect(resolveNewName(api, production, 'blog/live')).rejects.toThrow('Cannot move an environment to blog');

@@ -18,7 +18,7 @@ const exampleProjectId = '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22';
 const nameProperty = {
   ...nameSchema,
   example: 'checkout',
-  description: 'Must be unique. Leading and trailing whitespace is trimmed.',
+  description: 'Must be unique. A new name must not contain `/`. Leading and trailing whitespace is trimmed.',
 };
 const descriptionProperty = {
   type: String,

@@ -8,7 +8,9 @@ export class CreateEnvironmentDto extends PickType(CreateProjectDto, ['descripti
   @ApiProperty({
     ...nameSchema,
     example: 'production',
-    description: 'Must be unique within the project. Leading and trailing whitespace is trimmed.',
+    description:
+      'Must be unique within the project, must not be `base`, and must not contain `/`. ' +
+      'Leading and trailing whitespace is trimmed.',
   })
   @IsName()
   readonly name: string;

@@ -16,7 +16,6 @@ import { schemaCreator } from '../../content/schemas/schemas.permissions';
 import { SchemasService } from '../../content/schemas/schemas.service';
 import { SchemaValidator } from '../../content/schemas/validation/schema-validator';
 import type { SchemaBundle, SchemaSource } from '../../content/schemas/validation/validation.types';
-import { requireActor } from '../../access/users/users.permissions';
 import { ErrorList } from '../../common/problems/input-errors';
 
 /** A schema from the import file that is not stored yet, but can already validate contents. */
@@ -84,7 +83,7 @@ export class MissingSchemas {
     note: string | null,
     context: RequestContext,
   ): Promise<void> {
-    const owner = this.#ownerFor(projectId, context);
+    const owner = this.#ownerFor(projectId);
     for (const cycle of groupByCycle(missing)) {
       const names = cycle.map(({ name }) => name);
       const commandId = hash('sha256', JSON.stringify([context.commandId, 'schema', ...names]), 'base64url');
@@ -99,16 +98,14 @@ export class MissingSchemas {
     }
   }
 
-  /** The base project owns the new schemas, unless a system administrator imports them. */
-  #ownerFor(projectId: string, context: RequestContext): { readonly projectId?: string } {
-    const { state } = this.consensus;
-    if (requireActor(state, context).isAdmin) return {};
-    return { projectId: environmentOf(state, projectId)?.parentId ?? projectId };
+  /** The base project owns the new schemas, so that its admins can change them. */
+  #ownerFor(projectId: string): { readonly projectId: string } {
+    return { projectId: environmentOf(this.consensus.state, projectId)?.parentId ?? projectId };
   }
 
   #requireCreatePermission(names: readonly string[], projectId: string, context: RequestContext): void {
     try {
-      this.consensus.checkPermission(schemaCreator, context, this.#ownerFor(projectId, context));
+      this.consensus.checkPermission(schemaCreator, context, this.#ownerFor(projectId));
     } catch (error) {
       // An admin of an environment may have no role in its base project.
       if (!(error instanceof Rejected) || !['forbidden', 'project-not-found'].includes(error.code)) throw error;

@@ -57,8 +57,8 @@ export class TransferController {
     description:
       'Imports a JSON or YAML export file into the project. Configs that are not in the file are left unchanged. ' +
       'The whole file is validated first and then applied as a series of atomic changesets. Requires the ' +
-      '`editor` role, or `admin` to create configs and schemas. New schemas are owned by the project, unless a ' +
-      'system administrator imports them. A `$template` is a template only in a config with `"hasTemplates": true`, ' +
+      '`editor` role, or `admin` to create configs and schemas. New schemas are owned by the base project. ' +
+      'A `$template` is a template only in a config with `"hasTemplates": true`, ' +
       'as an export writes it. A config with `expectedVersion`, such as the `previousVersion` of a dry run, replaces ' +
       'only that version. With null, it can only be created.',
   })

@@ -39,6 +39,18 @@ export class AdministeredProjectDto {
   readonly parentName?: string;
 }
 
+export class DependentConfigsDto {
+  @ApiProperty({ type: 'integer', example: 1, description: 'Their number, including those that are not named.' })
+  readonly count: number;
+
+  @ApiProperty({
+    type: [String],
+    example: ['limits in checkout/production'],
+    description: 'The first few in the projects that you can see, for display.',
+  })
+  readonly names: readonly string[];
+}
+
 /** The result of a dry-run delete. */
 export class DeletionPreviewDto {
   @ApiProperty({ example: 'checkout', description: 'The name, key, email address or URL of the resource.' })
@@ -95,6 +107,14 @@ export class DeletionPreviewDto {
       'For a schema, the number of open or scheduled change requests that need it. Absent if there are none.',
   })
   readonly changeRequests?: number;
+
+  @ApiPropertyOptional({
+    type: DependentConfigsDto,
+    description:
+      'For a schema, the deleted configs that last used it. Restoring them then needs another schema. Absent if ' +
+      'there are none.',
+  })
+  readonly deletedConfigs?: DependentConfigsDto;
 
   @ApiPropertyOptional({
     type: [RevokedTokenDto],

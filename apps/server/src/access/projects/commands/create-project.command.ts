@@ -1,6 +1,7 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import { stampCreation } from '../../../storage/consensus/stamp';
 import { systemAdmin } from '../../users/users.permissions';
+import { requireUnambiguousName } from '../project-names';
 import { projectCreated } from '../project.events';
 import type { ProjectRow } from '../project.rules';
 import { requireFreeProjectName } from '../project.rules';
@@ -18,6 +19,7 @@ export const createProject = defineCommand<CreateProject, ProjectRow>({
   type: 'project.create',
   version: 1,
   requires: systemAdmin,
+  admit: (state, { name }) => requireUnambiguousName(state, { parentId: null, name }),
   apply(state, { projectId, name, description, apiKeyHash, apiKeyHint }, context) {
     requireFreeProjectName(state, name);
     const project = state.of(projects).put({ id: projectId, name, description, apiKeyHint, ...stampCreation(context) });

@@ -5,7 +5,7 @@ import { deletions } from '../../../storage/consensus/deletions/deletions.table'
 import { stampChange } from '../../../storage/consensus/stamp';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { projectRestorer } from '../../roles/roles.permissions';
-import { toDeletedProject, environmentsDeletedWith } from '../deleted-project.rules';
+import { environmentsDeletedWith, findDeletedProject, toDeletedProject } from '../deleted-project.rules';
 import {
   environmentsOf,
   maxEnvironments,
@@ -13,6 +13,7 @@ import {
   parseProjectName,
   requireFreeEnvironmentName,
 } from '../environment.rules';
+import { requireUnambiguousName } from '../project-names';
 import { projectRestored } from '../project.events';
 import type { ProjectRow } from '../project.rules';
 import { apiKeys, environments, projects } from '../projects.table';
@@ -30,6 +31,11 @@ export const restoreProject = defineCommand<RestoreProject, ProjectRow>({
   since: 3,
   requires: projectRestorer,
   allowsApiTokens: true,
+  admit(state, { projectId, name }) {
+    const deleted = findDeletedProject(state, projectId);
+    if (deleted && name !== undefined && name !== deleted.name)
+      requireUnambiguousName(state, { parentId: deleted.parentId, name });
+  },
   apply(state, { projectId, name: requestedName }, context) {
     const { at, index: modIndex } = context;
     const deleted = requireRestorable(state, projects, projectId, { at, missing: 'project-not-found' });

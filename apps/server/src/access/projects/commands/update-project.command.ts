@@ -12,6 +12,7 @@ import {
   toStoredEnvironmentName,
   requireFreeEnvironmentName,
 } from '../environment.rules';
+import { requireUnambiguousName } from '../project-names';
 import { projectUpdated } from '../project.events';
 import type { ProjectRow } from '../project.rules';
 import { requireFreeProjectName, requireProject } from '../project.rules';
@@ -31,6 +32,10 @@ export const updateProject = defineCommand<UpdateProject, ProjectRow>({
   version: 1,
   requires: targetProjectAdmin,
   allowsApiTokens: true,
+  admit(state, { projectId, name }) {
+    const parentId = environmentOf(state, projectId)?.parentId ?? null;
+    if (name !== undefined) requireUnambiguousName(state, { parentId, name });
+  },
   apply(state, { projectId, name, description, ifMatch }, context) {
     const project = requireProject(state, projectId);
     checkIfMatch(project, ifMatch);

@@ -1,5 +1,6 @@
 import { environmentOf } from '../../../access/projects/environment.rules';
 import { checkProjectRole } from '../../../access/projects/projects.permissions';
+import { requireUnambiguousName } from '../../../access/projects/project-names';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
@@ -26,6 +27,7 @@ export const createEnvironmentLike = defineCommand<CreateEnvironmentLike, Projec
   ...creatingLike,
   requires: projectRole('admin'),
   allowsApiTokens: true,
+  admit: (state, { projectId, name }) => requireUnambiguousName(state, { parentId: projectId, name }),
   apply(state, { sourceId, ...environment }, context) {
     const source = environmentOf(state, sourceId);
     if (source?.parentId !== environment.projectId)

@@ -13,6 +13,7 @@ import {
 import { projectCreated } from '../../../access/projects/project.events';
 import type { ProjectRow } from '../../../access/projects/project.rules';
 import { apiKeys, environments, projects } from '../../../access/projects/projects.table';
+import { requireUnambiguousName } from '../../../access/projects/project-names';
 import { copyRoles } from '../../../access/roles/copy-roles.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { inheritingSettings, inheritSettings, withInheritance } from '../project-copy.rules';
@@ -35,6 +36,7 @@ export const createEnvironment = defineCommand<CreateEnvironment, ProjectRow>({
   since: 2,
   requires: projectRole('admin'),
   allowsApiTokens: true,
+  admit: (state, { projectId, name }) => requireUnambiguousName(state, { parentId: projectId, name }),
   apply(state, payload, context) {
     const project = addEnvironment(state, payload, context);
     copyRoles(state, payload.projectId, project.id, context);

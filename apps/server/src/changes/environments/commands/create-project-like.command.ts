@@ -1,5 +1,7 @@
+import { findNameProblem } from '@config-guardian/values';
 import { createProject } from '../../../access/projects/commands/create-project.command';
 import { environmentOf, environmentsOf } from '../../../access/projects/environment.rules';
+import { requireUnambiguousName } from '../../../access/projects/project-names';
 import { requireProject } from '../../../access/projects/project.rules';
 import { protectionOf } from '../../../access/projects/protection.rules';
 import { countRoles } from '../../../access/roles/copy-roles.rules';
@@ -39,7 +41,16 @@ export const createProjectLike = defineCommand<CreateProjectLike, ProjectCopy>({
   ...creatingLike,
   requires: projectCopier,
   allowsApiTokens: 'manage',
-  admit(state, { projectId, environments }) {
+  admit(state, { projectId, name, environments }) {
+    requireUnambiguousName(state, { parentId: null, name });
+    for (const environment of environmentsOf(state, projectId)) {
+      const problem = findNameProblem({ name: environment.name, isEnvironment: true });
+      if (problem !== undefined)
+        reject(
+          'validation-failed',
+          `The environment ${JSON.stringify(environment.name)} cannot be copied: a new name ${problem}. Rename it first.`,
+        );
+    }
     const sourceIds = [projectId, ...environments.map(({ sourceId }) => sourceId)];
     const count = sourceIds.reduce((sum, id) => sum + countRoles(state, id), 0);
     if (count > maxCopiedRoles)

@@ -1,11 +1,15 @@
 import { Injectable } from '@nestjs/common';
 import { changeRequests } from '../../write-gate/tables/change-request.table';
-import type { DeletionPreviewDto } from '../../../common/http/deletion-preview';
+import { qualifiedNameOf } from '../../../access/projects/project.rules';
+import { projects } from '../../../access/projects/projects.table';
+import type { ConfigName } from '../../../common/config-name';
+import type { DependentConfigsDto, DeletionPreviewDto } from '../../../common/http/deletion-preview';
 import { unusedPreview } from '../../../common/http/deletion-preview';
 import { requirePrecondition, withEtagInRejection } from '../../../common/http/precondition';
 import type { RequestContext } from '../../../common/http/request-context';
 import { formatCount, JsonText, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import { maxListedNames } from '../../../common/problems/list-names';
 import { reject } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { noteOf, commandFor } from '../../../storage/consensus/command-note';
@@ -35,7 +39,7 @@ import { isWiderSchema } from '../../schemas/validation/wider-schema';
 import { deleteSchema } from '../commands/delete-schema.command';
 import { updateSchema } from '../commands/update-schema.command';
 import type { UpdateSchemaDto } from './schema-changes.dto';
-import { impactVisibilityFor } from './impact-visibility.rules';
+import { createRoleLookup, impactVisibilityFor } from './impact-visibility.rules';
 import type { AffectedSchema, Impact } from './schema-impact';
 import { SchemaImpact } from './schema-impact';
 import { requireNoChangesSince, requireUnused } from './schema-change.rules';
@@ -145,7 +149,31 @@ export class SchemaChangesService {
     requireUnreferenced(state, schemaId);
     const preview = unusedPreview(name, restoreDeadlineFrom(this.consensus.now));
     const count = await this.#countOpenRequests(schemaId, context);
-    return count === 0 ? preview : { ...preview, changeRequests: count };
+    const deletedConfigs = await this.#findDeletedConfigs(schemaId, context);
+    return {
+      ...preview,
+      ...(count > 0 && { changeRequests: count }),
+      ...(deletedConfigs.count > 0 && { deletedConfigs }),
+    };
+  }
+
+  /** Ignores copies of shared configs, which are linked again instead of restored. */
+  async #findDeletedConfigs(schemaId: string, context: RequestContext): Promise<DependentConfigsDto> {
+    const sql = `SELECT project_id AS "projectId", key FROM config_tombstones AS deleted
+      JOIN config_revisions AS revision USING (project_id, key)
+      WHERE revision.version = deleted.last_version - 1 AND schema_id = $1 AND source_project_id IS NULL
+      ORDER BY deleted.mod_index DESC, key`;
+    const rows = await this.history.at(this.consensus.appliedIndex, context.deadline, (transaction) =>
+      transaction.query<ConfigName[]>(sql, [schemaId]),
+    );
+    const { state } = this.consensus;
+    const roleIn = createRoleLookup(state, context);
+    const restorable = rows.filter(({ projectId }) => state.of(projects).get(projectId));
+    const names = restorable
+      .filter(({ projectId }) => roleIn(projectId) !== null)
+      .slice(0, maxListedNames)
+      .map(({ projectId, key }) => `${key} in ${qualifiedNameOf(state, projectId)}`);
+    return { count: restorable.length, names };
   }
 
   async #countOpenRequests(schemaId: string, { deadline }: RequestContext): Promise<number> {
