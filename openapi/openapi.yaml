@@ -4361,7 +4361,7 @@ paths:
       tags:
         - Requests
     put:
-      description: Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. Available to its authors, if they have the roles for all of its changes. A change request can be edited at most 100 times. If `requireWork` is omitted, it keeps its value while there are stages. Null resets it.
+      description: Replaces the items, schedule and title of the version identified by `hash`. This clears all approvals and reopens a rejected change request. Available to its authors, if they have the roles for all of its changes. A change request can be edited at most 100 times. If `requireWork` is omitted, it keeps its value while there are stages. Null resets it.
       operationId: editRequest
       parameters:
         - $ref: "#/components/parameters/requestId"
@@ -4376,7 +4376,7 @@ paths:
               $ref: "#/components/schemas/EditRequestDto"
             examples:
               Minimal:
-                description: In `projectId`, enter a project's `id`.
+                description: In `projectId`, enter a project's `id`. In `hash`, enter the change request's `hash`.
                 value:
                   title: Move the database to port 6437
                   items:
@@ -4387,6 +4387,7 @@ paths:
                         - op: replace
                           path: /port
                           value: 6437
+                  hash: "0000000000000000000000000000000000000000000000000000000000000000"
       responses:
         "200":
           description: OK
@@ -17310,8 +17311,13 @@ components:
           description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. By default, that is so if an instance counts requests or jobs, and `reads` is not ignored. The safeguards can require it whatever this says. True excludes ignoring `reads`.
           nullable: true
           x-omitempty: true
+        hash:
+          type: string
+          pattern: ^[0-9a-f]{64}$
+          description: The `hash` that you read. The edit fails with `request-changed` if there has been another since.
       required:
         - title
+        - hash
     DecideRequestDto:
       type: object
       properties:
@@ -17547,6 +17553,13 @@ components:
           type: string
           example: s3cret
           description: The secret value, 1 to 65,536 bytes of UTF-8. It is only ever delivered to services, in configs that reference it.
+        expectedVersion:
+          type: integer
+          minimum: 0
+          maximum: 2147483647
+          example: 3
+          description: Only write the secret if this is its current version. Use 0 to require that it does not exist.
+          format: int64
         keepPrevious:
           type: boolean
           example: true

@@ -134,10 +134,11 @@ export const requestOperations: Readonly<Record<string, Operation>> = {
       if (request.options.reverts || request.items.some(({ baseVersion }) => baseVersion === Infinity)) return;
       const [items, options] = [someItems(scenario), someOptions(scenario)];
       const { fields, timing } = toInput(scenario, options);
-      const input = { ...fields, items: items.map((item) => scenario.toItem(item)) };
+      const { id, hash } = scenario.requests.get(request)!;
+      const input = { ...fields, hash, items: items.map((item) => scenario.toItem(item)) };
       const ids = await scenario.perform<RequestIds>(
         `edit ${request.name}${timing}: ${describeItems(items)}`,
-        [request.author, 'PUT', `/v1/requests/${scenario.requests.get(request)!.id}`, input],
+        [request.author, 'PUT', `/v1/requests/${id}`, input],
         () => request.edit(items, options),
       );
       if (ids) scenario.requests.set(request, ids);

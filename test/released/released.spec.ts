@@ -17,7 +17,11 @@ import { newestRelease, releaseNames } from './release-names';
 jest.mock('@bomb.sh/tab/commander', () => jest.fn());
 
 // Each intended break has an upgrade step in the changelog. Empty both lists when a release is recorded.
-const removedFields = [/\.sourceUntil was removed$/, /^\w+ \/v1\/watch\b.*\.signals was removed$/];
+const intendedApiBreaks = [
+  /\.sourceUntil was removed$/,
+  /^\w+ \/v1\/watch\b.*\.signals was removed$/,
+  /^put \/v1\/requests\/\{requestId\}: .*\.hash is newly required$/i,
+];
 const intendedCommandBreaks = [
   'cg undo: --strict was removed',
   'cg rollback: --strict was removed',
@@ -32,7 +36,7 @@ describe(`compatibility with release ${newestRelease}`, () => {
   it('has only the intended breaking API changes', () => {
     const released = JSON.parse(exactDocument(load(textOf(__dirname, newestRelease, 'openapi.yaml')))) as ApiDocument;
     const breaks = findApiBreaks(released, JSON.parse(openApiDocument()) as ApiDocument);
-    expect(breaks.filter((text) => !removedFields.some((field) => field.test(text)))).toEqual([]);
+    expect(breaks.filter((text) => !intendedApiBreaks.some((pattern) => pattern.test(text)))).toEqual([]);
   });
 
   it('still accepts every environment variable with its example value', () => {

@@ -121,7 +121,8 @@ export class SimulatedUsers {
     const kind = this.random.next();
     if (kind < 0.2) {
       const item = await this.#anItem(user);
-      if (item) this.#remember(await this.#send(user, 'PUT', `${path}${accept}`, { title: 'edited', items: [item] }));
+      const edit = { title: 'edited', items: [item], hash: requestVersion.hash };
+      if (item) this.#remember(await this.#send(user, 'PUT', `${path}${accept}`, edit));
       return;
     }
     const decision = kind < 0.6 ? 'approve' : kind < 0.95 ? 'publish' : 'reject';

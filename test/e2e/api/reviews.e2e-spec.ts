@@ -1,5 +1,5 @@
 import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
-import { ChangeRequests } from '../../support/changes/change-requests';
+import { ChangeRequests, editRequest } from '../../support/changes/change-requests';
 import { update } from '../../support/changes/changesets';
 import { expectProblem } from '../../support/http/problem';
 import { sharedWorld } from '../../support/runner/shared-node';
@@ -45,10 +45,7 @@ const itemsIn = (projects: readonly TestProject[]) => projects.map((project) => 
 const open = async (...projects: TestProject[]): Promise<string> =>
   (await requests.open(author, itemsIn(projects)).expect(201)).body.id;
 const moveTo = (...projects: TestProject[]) =>
-  world
-    .as(author, 'put', `/v1/requests/${id}`)
-    .send({ title: 'Moved', items: itemsIn(projects) })
-    .expect(200);
+  editRequest(world, author, id, { title: 'Moved', items: itemsIn(projects) });
 const withdraw = () => world.asAdmin('post', `/v1/requests/${id}/withdraw`).expect(200);
 const get = async (session: Credential, path: string) => (await world.as(session, 'get', path).expect(200)).body;
 const newestFor = async (session: Credential) => (await get(session, '/v1/requests?limit=1')).items[0];

@@ -173,10 +173,10 @@ export const changeRequestRowsForApiTokens: Readonly<Record<string, Row>> = {
   'listRequests of a project': row(may.members, ({ project }) => ({ query: `?projectId=${project.id}` })),
   openRequest: row(may.editors, async (fixture) => ({ body: await aChange(fixture) }), 201),
   getRequest: row(may.membersOfRequest, (fixture) => aRequest(fixture)),
-  editRequest: row(may.authorOfRequest, async (fixture) => ({
-    ...(await aRequest(fixture)),
-    body: await aChange(fixture),
-  })),
+  editRequest: row(may.authorOfRequest, async (fixture) => {
+    const { body, ...call } = await aRequest(fixture);
+    return { ...call, body: { ...body, ...(await aChange(fixture)) } };
+  }),
   updateRequest: row(may.authorOfRequest, (fixture) => aRequest(fixture)),
   withdrawRequest: row(may.adminsOfRequest, async (fixture) => ({ ...(await aRequestToReview(fixture)), body: {} })),
   listComments: row(may.membersOfRequest, onDiscussedRequest),

@@ -1,6 +1,7 @@
 import { expectProblem } from '../../support/http/problem';
 import { longStages } from '../../support/delivery/rollouts';
 import { discount, initial, RolloutSuite } from './suite';
+import { editRequest } from '../../support/changes/change-requests';
 
 const suite = new RolloutSuite();
 const ignore = ['refusals', 'latency'];
@@ -43,8 +44,7 @@ describe('the signals that a change request ignores', () => {
     const reviewer = await world.aMember(shop, 'editor');
     const { id, hash } = await open({});
     const approve = () => world.as(reviewer, 'post', `/v1/requests/${id}/approve`).send({ hash });
-    const edit = async (fields: object) =>
-      (await world.asAdmin('put', `/v1/requests/${id}`).send(toBody(fields)).expect(200)).body;
+    const edit = async (fields: object) => (await editRequest(world, world.admin, id, toBody(fields))).body;
     await approve().expect(200);
 
     const edited = await edit({ ignore });

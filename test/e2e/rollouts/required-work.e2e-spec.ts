@@ -1,6 +1,7 @@
 import { expectProblem } from '../../support/http/problem';
 import { longStages } from '../../support/delivery/rollouts';
 import { initial, RolloutSuite } from './suite';
+import { editRequest } from '../../support/changes/change-requests';
 
 const suite = new RolloutSuite();
 const oneStage = [{ percent: 100, seconds: 1 }];
@@ -113,8 +114,7 @@ describe('requireWork', () => {
   it('is part of the hash of a change request, and stays after an edit that omits it', async () => {
     const { world } = suite;
     const { id, hash } = (await world.asAdmin('post', '/v1/requests').send(toBody({})).expect(201)).body;
-    const edit = async (fields: object) =>
-      (await world.asAdmin('put', `/v1/requests/${id}`).send(toBody(fields)).expect(200)).body;
+    const edit = async (fields: object) => (await editRequest(world, world.admin, id, toBody(fields))).body;
 
     const required = await edit({ requireWork: true });
 

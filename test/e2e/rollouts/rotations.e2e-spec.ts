@@ -14,6 +14,7 @@ import { longStages } from '../../support/delivery/rollouts';
 import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
 import type { Session } from '../../support/node/world';
 import { RolloutSuite } from './suite';
+import { editRequest } from '../../support/changes/change-requests';
 
 const suite = new RolloutSuite(() => ({ WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' }));
 let editor: Session;
@@ -46,6 +47,11 @@ describe('an unprotected secret', () => {
     expect((await put({ value: 'current' }).expect(200)).body).toMatchObject({ version: 2, isUnchanged: true });
     const { items } = await get(`/v1/audit?projectId=${suite.shop.id}&limit=1`);
     expect(items).toMatchObject([{ actorId: editor.userId, summary: 'repeat the current value of secret db' }]);
+  });
+
+  it('opens no rotation that is based on an earlier version', async () => {
+    expectProblem(await rotate({ expectedVersion: 1 }), 409, 'version-conflict');
+    await open({ expectedVersion: 2 });
   });
 
   it('stays undoable after a rollout of its current value', async () => {
@@ -199,7 +205,7 @@ describe('a protected secret', () => {
     expectProblem(await rotate({ publishAt: '2099-01-01T00:00:00Z' }), 400, 'validation-failed');
     const { id } = await open();
     const edit = { title: 'Other', items: [menu.item({ op: 'replace', path: '', value: 1 })] };
-    expectProblem(await world.as(editor, 'put', `/v1/requests/${id}`).send(edit), 409, 'request-not-ready');
+    expectProblem(await editRequest(world, editor, id, edit, 409), 409, 'request-not-ready');
     for (const action of ['update', 'reopen'] as const)
       expect((await requests.decide(id, action, editor)).body.detail).toContain('A rotation cannot be');
   });

@@ -8,6 +8,7 @@ import { RolloutHolder } from '../../support/delivery/rollout-holder';
 import type { OfferedRollout } from '../../support/delivery/rollout-holder';
 import { longStages, quickStages } from '../../support/delivery/rollouts';
 import { discount, initial, RolloutSuite } from './suite';
+import { editRequest } from '../../support/changes/change-requests';
 
 const suite = new RolloutSuite();
 const changed = { ...initial, discount: 20 };
@@ -267,7 +268,7 @@ describe('starting', () => {
     const id = await menu.open(discount(20), fields, author);
     const { hash, state } = (await requests.decide(id, 'approve', world.admin)).body;
     const edit = { title: 'Edit', items: [menu.item(...discount(20))], ...fields, ...edited };
-    const { body } = await world.as(author, 'put', `/v1/requests/${id}`).send(edit).expect(200);
+    const { body } = await editRequest(world, author, id, edit);
     expect([state, body.state]).toEqual(['approved', 'open']);
     // An approval of what the reviewer saw before the edit must not count either.
     expect(await requests.decide(id, 'approve', world.admin, { hash })).toMatchObject({ status: 409 });

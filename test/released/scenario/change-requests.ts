@@ -118,6 +118,7 @@ export async function seedChangeRequests(
     'PUT',
     `/v1/requests/${edited.id}`,
     {
+      hash: edited.hash,
       title: 'Two projects, "quoted" 🥐',
       items: [
         update(bistro, 'open', { price: 3, name: 'open' }),

@@ -1,4 +1,4 @@
-import { ChangeRequests, expectChangeRequest } from '../../support/changes/change-requests';
+import { ChangeRequests, expectChangeRequest, editRequest } from '../../support/changes/change-requests';
 import { update } from '../../support/changes/changesets';
 import { expectProblem } from '../../support/http/problem';
 import { sharedWorld } from '../../support/runner/shared-node';
@@ -32,10 +32,7 @@ it('stores a confirmation in a change request, where the approval covers it', as
   const body = { title: 'Shrink', items: [update(shop, key, 2)] };
   const opened = (await world.asAdmin('post', '/v1/requests').send(body).expect(201)).body;
   expect(opened).not.toHaveProperty('confirm');
-  const edited = await world
-    .asAdmin('put', `/v1/requests/${opened.id}`)
-    .send({ ...body, confirm: true })
-    .expect(200);
+  const edited = await editRequest(world, world.admin, opened.id, { ...body, confirm: true });
   expect(edited.body.confirm).toBe(true);
   expect(edited.body.hash).not.toBe(opened.hash);
   expectChangeRequest(await requests.decide(opened.id, 'approve', reviewer));
@@ -54,7 +51,7 @@ describe('promotions and imports', () => {
     const opened = await world.asAdmin('post', '/v1/requests').send({ title: 'Go live', promotion }).expect(201);
     expect(opened.body).toMatchObject({ state: 'open', items: [{ key, operation: 'create', expectedVersion: 0 }] });
     const items = [{ ...requests.create(environment, key, 8080) }];
-    await world.asAdmin('put', `/v1/requests/${opened.body.id}`).send({ title: 'Go live today', items }).expect(200);
+    await editRequest(world, world.admin, opened.body.id, { title: 'Go live today', items });
     expectChangeRequest(await requests.decide(opened.body.id, 'approve', owner));
     expect((await requests.configOf(environment, key)).status).toBe(404);
     expectChangeRequest(await requests.decide(opened.body.id, 'publish', world.admin));

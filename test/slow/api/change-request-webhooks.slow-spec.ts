@@ -1,7 +1,7 @@
 import { update } from '../../support/changes/changesets';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import { ChangeRequests } from '../../support/changes/change-requests';
+import { ChangeRequests, editRequest } from '../../support/changes/change-requests';
 import { replace, ValueChanges } from '../../support/changes/value-changes';
 import type { ReceivedDelivery } from '../../support/delivery/webhook-receiver';
 import { respondWith, verifyDelivery, WebhookReceiver } from '../../support/delivery/webhook-receiver';
@@ -56,9 +56,9 @@ describe('webhooks for change requests', () => {
     const opened = await requests.open(editor, [update(shop, key, 2)], { note: 'More room.' }).expect(201);
     const { id } = opened.body;
     const edited = { title: 'Raise it more', items: [update(shop, key, 4711)] };
-    await world.as(editor, 'put', `/v1/requests/${id}`).send(edited).expect(200);
+    await editRequest(world, editor, id, edited);
     await requests.decide(id, 'reject', other, { note: 'Why?' });
-    await world.as(editor, 'put', `/v1/requests/${id}`).send(edited).expect(200);
+    await editRequest(world, editor, id, edited);
     await requests.decide(id, 'approve', other);
     await requests.decide(id, 'publish', editor);
     await waitForEvent('request.published');
@@ -102,7 +102,7 @@ describe('webhooks for change requests', () => {
     const { id } = (await requests.open(editor, [update(shop, key, 2)]).expect(201)).body;
     const first = await receiver.waitFor('the request', () => true);
     const edited = { title: 'Another title', items: [update(shop, key, 3)] };
-    await world.as(editor, 'put', `/v1/requests/${id}`).send(edited).expect(200);
+    await editRequest(world, editor, id, edited);
     waiting.pop()?.();
     const isSame = (delivery: ReceivedDelivery): boolean => delivery !== first && delivery.id === first.id;
     expect((await receiver.waitFor('the retry', isSame)).body).toBe(first.body);

@@ -2,7 +2,7 @@ import { remove, update } from '../../support/changes/changesets';
 import { eventually } from '../../support/common/eventually';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import { ChangeRequests, expectChangeRequest } from '../../support/changes/change-requests';
+import { ChangeRequests, expectChangeRequest, editRequest } from '../../support/changes/change-requests';
 import type { Session, TestProject, World } from '../../support/node/world';
 
 let world: World;
@@ -84,6 +84,18 @@ describe('a protected project', () => {
     expectProblem(await put(editor, key, 2, 3), 403, 'approval-required');
   });
 
+  it('accepts only one of the edits that are based on the same hash, and none without a hash', async () => {
+    const items = [update(shop, await requests.aConfig(shop), 2)];
+    const { id, hash } = (await requests.open(editor, items).expect(201)).body;
+    const edit = (body: object) => world.as(editor, 'put', `/v1/requests/${id}`).send({ items, ...body });
+    const blind = await edit({ title: 'Blind' }).expect(400);
+    expect(blind.body.errors).toMatchObject([{ pointer: '/hash', message: 'is required' }]);
+    const responses = await Promise.all(['One', 'Two', 'Three'].map((title) => edit({ title, hash })));
+    expect(responses.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([200, 409, 409]);
+    expectProblem(await edit({ title: 'Late', hash }), 409, 'request-changed');
+    expect((await requests.get(id)).body.title).toBe(responses.find(({ ok }) => ok)?.body.title);
+  });
+
   it('clears approvals on every edit and flags an outdated change request', async () => {
     const [key, otherKey] = [await requests.aConfig(shop), await requests.aConfig(shop)];
     await requests.protect(shop).expect(200);
@@ -91,7 +103,7 @@ describe('a protected project', () => {
     const read = await requests.get(id, other);
     const edited = { title: 'Raise it more', items: [update(shop, key, 3)] };
     expectChangeRequest(await requests.decide(id, 'approve', other));
-    const after = await world.as(editor, 'put', `/v1/requests/${id}`).send(edited).expect(200);
+    const after = await editRequest(world, editor, id, edited);
     expect(after.body).toMatchObject({ state: 'open', approvals: [], title: 'Raise it more' });
     const late = world.as(other, 'post', `/v1/requests/${id}/approve`).send({ hash: read.body.hash });
     expectProblem(await late, 409, 'request-changed');
@@ -102,10 +114,7 @@ describe('a protected project', () => {
       state: 'rejected',
       problem: 'Rejected: Too much.',
     });
-    await world
-      .as(editor, 'put', `/v1/requests/${id}`)
-      .send({ title: 'Both', items: [update(shop, key, 3), update(shop, otherKey, 3)] })
-      .expect(200);
+    await editRequest(world, editor, id, { title: 'Both', items: [update(shop, key, 3), update(shop, otherKey, 3)] });
     await put(world.admin, key, 9, 1, { emergency: 'Checkout is down.' }).expect(200);
     const outdated = await requests.get(id, other);
     expect(outdated.body).toMatchObject({ isBehind: true, problem: expect.stringContaining('changed since') });

@@ -3,7 +3,7 @@ import { ConsensusService } from '../../../apps/server/src/storage/consensus/con
 import { History } from '../../../apps/server/src/storage/consensus/history';
 import { formatChatMessage } from '../../../apps/server/src/delivery/webhooks/chat-text';
 import { readProjectEvents } from '../../../apps/server/src/delivery/webhooks/project-events';
-import { ChangeRequests } from '../../support/changes/change-requests';
+import { ChangeRequests, editRequest } from '../../support/changes/change-requests';
 import { eventually } from '../../support/common/eventually';
 import { freezeLogClock, inMinutes, skipMinutes } from '../../support/common/frozen-clock';
 import { expectProblem } from '../../support/http/problem';
@@ -66,7 +66,7 @@ describe('deleting one project of a change request', () => {
     skipMinutes(1);
     expectProblem(await requests.decide(id, 'publish', world.admin), 409, 'request-not-ready');
     const edit = { title: 'One project', items: [remaining.item(...discount(50))] };
-    await world.asAdmin('put', `/v1/requests/${id}`).send(edit).expect(200);
+    await editRequest(world, world.admin, id, edit);
     expect((await requests.decide(id, 'publish', world.admin)).body).toMatchObject({ state: 'published' });
   });
 });

@@ -1,4 +1,4 @@
-import { ChangeRequests } from '../../support/changes/change-requests';
+import { ChangeRequests, editRequest } from '../../support/changes/change-requests';
 import { eventually } from '../../support/common/eventually';
 import { freezeLogClock, inMinutes, skipMinutes } from '../../support/common/frozen-clock';
 import { expectProblem } from '../../support/http/problem';
@@ -287,12 +287,7 @@ describe('a change of two environments, one of which is deleted and restored', (
 
   it('does not regain the project that an edit has removed', async () => {
     const id = await staging.open([], { items, publishAt: inMinutes(5) });
-    await withoutProduction(() =>
-      world
-        .asAdmin('put', `/v1/requests/${id}`)
-        .send({ title: 'Edit', items: [items[0]] })
-        .expect(200),
-    );
+    await withoutProduction(() => editRequest(world, world.admin, id, { title: 'Edit', items: [items[0]] }));
     expect(await staging.request(id)).toMatchObject({ projectIds: [staging.project.id] });
   });
 });

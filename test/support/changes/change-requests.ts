@@ -1,7 +1,7 @@
 import type { Response, Test } from 'supertest';
 import { Changesets } from './changesets';
 import type { ChangesetItemBody } from './changesets';
-import type { Session, TestProject } from '../node/world';
+import type { Session, TestProject, World } from '../node/world';
 
 /** A client for the change request API of one node. */
 export class ChangeRequests extends Changesets {
@@ -27,6 +27,22 @@ export class ChangeRequests extends Changesets {
     const { hash } = (await this.get(id, session).expect(200)).body;
     return this.world.as(session, 'post', `/v1/requests/${id}/${decision}`).send({ hash, ...overrides });
   }
+}
+
+/** Edits a change request, using its current hash, and asserts the status of the response. */
+export async function editRequest(
+  world: World,
+  session: Pick<Session, 'accessToken'>,
+  id: string,
+  body: object,
+  status = 200,
+): Promise<Response> {
+  const path = `/v1/requests/${id}`;
+  const { hash } = (await world.asAdmin('get', path).expect(200)).body;
+  return world
+    .as(session, 'put', path)
+    .send({ ...body, hash })
+    .expect(status);
 }
 
 /** Asserts that the response contains a change request. */

@@ -119,7 +119,9 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
     { body: `{"title":"Valid","dryRun":true,${buildCreateItems(state, state.schemaId)}}` },
     { body: `{"title":"Invalid",${buildCreateItems(state, state.strictSchemaId)}}` },
   ],
-  editRequest: (state) => [{ body: `{"title":"Invalid",${buildCreateItems(state, state.strictSchemaId)}}` }],
+  editRequest: (state) => [
+    { body: `{"title":"Invalid","hash":"${state.requestHash}",${buildCreateItems(state, state.strictSchemaId)}}` },
+  ],
   openRequest: ({ environmentId }) => [
     {
       body: `{"title":"Promote","publishOnApproval":true,"promotion":{"projectId":"${environmentId}","keys":["strict"]}}`,

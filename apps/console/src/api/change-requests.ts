@@ -129,13 +129,16 @@ export const openRequest = (
   sendRollback(withPatches(input), (body) => dataOf(api.POST('/v1/requests', { params: { header, query }, body })));
 
 export const editRequest = (
-  requestId: string,
+  { id: requestId, hash }: Pick<ChangeRequest, 'id' | 'hash'>,
   input: ChangeRequestInput,
   header: IdempotencyHeader,
   query: AcceptQuery,
 ): Promise<ChangeRequestDetail> =>
   dataOf(
-    api.PUT('/v1/requests/{requestId}', { params: { path: { requestId }, header, query }, body: withPatches(input) }),
+    api.PUT('/v1/requests/{requestId}', {
+      params: { path: { requestId }, header, query },
+      body: { ...withPatches(input), hash },
+    }),
   );
 
 /**
@@ -159,8 +162,7 @@ export function decideRequest(
 ) {
   const params = { path: { requestId }, header };
   const noteField = note ? { note } : {};
-  if (decision === 'withdraw' || decision === 'seen')
-    return dataOf(api.POST(`/v1/requests/{requestId}/${decision}`, { params, body: noteField }));
+  if (decision === 'seen') return dataOf(api.POST('/v1/requests/{requestId}/seen', { params, body: noteField }));
   const body = { hash, ...noteField };
   if (decision === 'publish')
     return dataOf(api.POST('/v1/requests/{requestId}/publish', { params: { ...params, query }, body }));

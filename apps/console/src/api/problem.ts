@@ -44,4 +44,7 @@ export function problemOf({ status, headers, type }: Response, body: unknown): P
 export const hasCode = (error: unknown, ...codes: readonly string[]): error is Problem =>
   error instanceof Problem && codes.includes(error.code);
 
+/** Whether the server has rejected a write because the version or hash that it was based on is outdated. */
+export const isConflict = (error: unknown): boolean => hasCode(error, 'version-conflict', 'request-changed');
+
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -1,15 +1,17 @@
 import type { InfiniteData, QueryKey } from '@tanstack/react-query';
-import { hashKey, infiniteQueryOptions, queryOptions, QueryClient } from '@tanstack/react-query';
+import { hashKey, infiniteQueryOptions, MutationCache, queryOptions, QueryClient } from '@tanstack/react-query';
 import { backoffMs } from '@config-guardian/values';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { Problem } from './problem';
+import { isConflict, Problem } from './problem';
 
 /**
  * The response cache. Query keys for a project's data start with `['project', id]`, so that a change to the project can
  * invalidate them all.
  */
-export const queryClient = new QueryClient({
+export const queryClient: QueryClient = new QueryClient({
+  // A conflict proves that the screen is stale. Its form can offer the latest state only when that has loaded.
+  mutationCache: new MutationCache({ onError: (error) => void (isConflict(error) && queryClient.invalidateQueries()) }),
   defaultOptions: {
     queries: {
       staleTime: 10_000,

@@ -37,6 +37,8 @@ interface DeletionDialogProps {
   readonly children?: ReactNode;
   /** A custom footer, if there are options other than deleting immediately. */
   readonly footer?: (isConfirmed: boolean) => ReactNode;
+  /** Whether the resource has changed since the dialog opened, which disables confirming. */
+  readonly isOutdated?: boolean;
   readonly onConfirm?: () => void;
   readonly onClose: () => void;
 }
@@ -65,7 +67,7 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose, ...
   const { confirm, isRunning } = useConfirmation(onConfirm, onClose);
   const targets = targetsOf(kind, preview);
   const requiresName = props.requiresName === true || targets.some(isProduction);
-  const isConfirmed = !requiresName || typedName.trim() === name;
+  const isConfirmed = !props.isOutdated && (!requiresName || typedName.trim() === name);
   return (
     <Form onSubmit={confirm}>
       <Stack>

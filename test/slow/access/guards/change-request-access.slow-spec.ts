@@ -5,7 +5,7 @@ import { eventually } from '../../../support/common/eventually';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { expectProblem } from '../../../support/http/problem';
 import { unique } from '../../../support/node/remote-world';
-import { ChangeRequests } from '../../../support/changes/change-requests';
+import { ChangeRequests, editRequest } from '../../../support/changes/change-requests';
 import { WebhookReceiver } from '../../../support/delivery/webhook-receiver';
 import type { Session, TestProject, World } from '../../../support/node/world';
 
@@ -49,8 +49,8 @@ describe('the author of a change request', () => {
   const open = async (overrides: object = {}): Promise<string> =>
     (await requests.open(author, items, { ...scheduledForTomorrow(), ...overrides }).expect(201)).body.id;
   const withdraw = (id: string, caller: Credential) => world.as(caller, 'post', `/v1/requests/${id}/withdraw`);
-  const dropBilling = (id: string, caller: Credential) =>
-    world.as(caller, 'put', `/v1/requests/${id}`).send({ title: 'Less', items: [items[1]], ...scheduledForTomorrow() });
+  const dropBilling = (id: string, caller: Credential, status: number) =>
+    editRequest(world, caller, id, { title: 'Less', items: [items[1]], ...scheduledForTomorrow() }, status);
 
   it.each([
     ['the viewer role', () => ({ role: 'viewer' })],
@@ -58,7 +58,7 @@ describe('the author of a change request', () => {
   ])('cannot withdraw, edit or update it with a token limited to %s', async (_name, limits) => {
     const [id, token] = [await open(), await tokenOf(author, limits())];
     expectProblem(await withdraw(id, token), 403, 'forbidden');
-    expectProblem(await dropBilling(id, token), 403, 'forbidden');
+    expectProblem(await dropBilling(id, token, 403), 403, 'forbidden');
     expectProblem(await requests.decide(id, 'update', token), 403, 'forbidden');
     expect((await requests.get(id, token)).body.actions).toEqual([]);
     expect((await requests.get(id)).body).toMatchObject({ state: 'approved', items: [{}, {}] });
@@ -76,12 +76,12 @@ describe('the author of a change request', () => {
 
   it('cannot remove the items of a project in which they have no role', async () => {
     const id = await open({ authors: [shopEditor.email] });
-    expectProblem(await dropBilling(id, shopEditor), 403, 'forbidden');
+    expectProblem(await dropBilling(id, shopEditor, 403), 403, 'forbidden');
   });
 
   it('edits, replaces and withdraws it with a token that could make the change', async () => {
     const [id, token] = [await open({ source: 'main' }), await tokenOf(author, { role: 'editor' })];
-    await dropBilling(id, token).expect(200);
+    await dropBilling(id, token, 200);
     const next = await requests.open(token, items, { ...scheduledForTomorrow(), source: 'main' }).expect(201);
     expect((await requests.get(id)).body.state).toBe('withdrawn');
     await withdraw(next.body.id, token).expect(200);
@@ -115,8 +115,8 @@ describe('the author of a change request', () => {
 
   it('can edit it 100 times', async () => {
     const id = await open();
-    for (let edit = 0; edit < 100; edit++) await dropBilling(id, author).expect(200);
-    expect(expectProblem(await dropBilling(id, author), 409, 'too-many-edits').detail).toContain('open a new one');
+    for (let edit = 0; edit < 100; edit++) await dropBilling(id, author, 200);
+    expect(expectProblem(await dropBilling(id, author, 409), 409, 'too-many-edits').detail).toContain('open a new one');
     await withdraw(id, author).expect(200);
   });
 });
@@ -200,7 +200,7 @@ describe('a change request that spans two projects', () => {
   it('stays hidden from a project that was removed from it, even after it is closed', async () => {
     const { id } = (await requests.open(author, items, scheduledForTomorrow()).expect(201)).body;
     const edited = { title: 'Change ledger', items: [items[0]], ...scheduledForTomorrow() };
-    await world.as(author, 'put', `/v1/requests/${id}`).send(edited).expect(200);
+    await editRequest(world, author, id, edited);
     const withdrawn = await world.as(author, 'post', `/v1/requests/${id}/withdraw`).expect(200);
     expectProblem(await requests.get(id, shopEditor), 404, 'request-not-found');
     expect(withdrawn.body.projectIds).toEqual([billing.id]);

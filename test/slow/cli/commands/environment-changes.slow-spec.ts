@@ -1,6 +1,7 @@
 import { CommandLine, like } from '../../../support/cli/command-line';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { TestProject, World } from '../../../support/node/world';
+import { editRequest } from '../../../support/changes/change-requests';
 
 let world: World;
 let project: TestProject;
@@ -245,8 +246,8 @@ describe('promoting from staging', () => {
         const { version } = await configOf(projectId);
         items.push({ projectId, key: 'app', operation: 'update', content, expectedVersion: version });
       }
-      const edit = world.asAdmin('put', `/v1/requests/${request.id}`).send({ title: 'Edited', items });
-      expect((await approveAndPublish((await edit.expect(200)).body)).body).toMatchObject({ state: 'published' });
+      const edit = editRequest(world, world.admin, request.id, { title: 'Edited', items });
+      expect((await approveAndPublish((await edit).body)).body).toMatchObject({ state: 'published' });
       expect([await overridesOf(staging), await overridesOf(production)]).toEqual([[], []]);
     });
 

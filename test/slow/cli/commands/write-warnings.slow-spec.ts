@@ -295,10 +295,10 @@ describe('around rollouts', () => {
     const { items, reverts } = await scene.send('post', `/v1/activity/${index}/undo`, {});
     const undo = { title: 'Undo', items, reverts };
     const opened = await scene.send('post', '/v1/requests', { ...undo, publishAt: inAnHour() });
-    const { id } = opened;
+    const { id, hash } = opened;
     expect(codesOf(opened)).toEqual(['rollout-interrupted']);
     expect(codesOf(await scene.send('get', `/v1/requests/${id}`))).toEqual(['rollout-interrupted']);
-    await expectReport(['put', `/v1/requests/${id}`, undo], 'rollout-interrupted');
+    await expectReport(['put', `/v1/requests/${id}`, { ...undo, hash }], 'rollout-interrupted');
   });
 
   it('warns that a new value halts the rollout of a rotation', async () => {

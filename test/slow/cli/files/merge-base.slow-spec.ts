@@ -7,6 +7,7 @@ import { sharedWorld } from '../../../support/runner/shared-node';
 import { replace, ValueChanges } from '../../../support/changes/value-changes';
 import type { World } from '../../../support/node/world';
 import { adminEmail, adminPassword, aWorld } from '../../../support/node/world';
+import { editRequest } from '../../../support/changes/change-requests';
 
 let world: World;
 let orders: ValueChanges;
@@ -200,7 +201,7 @@ describe('after cg apply opens a change request', () => {
     const review = await protect();
     const id = await open('--request');
     const edited = { title: 'Fewer', items: [orders.item(replace('/pool', 50))], publishOnApproval: true };
-    await world.asAdmin('put', `/v1/requests/${id}`).send(edited).expect(200);
+    await editRequest(world, world.admin, id, edited);
     await review('approve', id, '--yes');
     write();
     expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 1, err: like(/10 in the file, but 50 on the/) });

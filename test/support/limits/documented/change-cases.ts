@@ -5,8 +5,8 @@ import { long, quick } from './limit-case';
 import type { LimitScene } from './limit-scene';
 import { fieldsOf, post, put, risky, times, tomorrow, tooManyItems } from './limit-scene';
 
-const schedule = (items: readonly object[]): RawRequest =>
-  post('/v1/requests', { title: 'Later', items, publishAt: tomorrow() });
+const schedule = (items: readonly object[], fields: object = {}): RawRequest =>
+  post('/v1/requests', { title: 'Later', items, publishAt: tomorrow(), ...fields });
 
 const protect = ({ project }: LimitScene, options: object): RawRequest =>
   put(`${project.path}/protection`, { approvals: 1, ...options });
@@ -42,13 +42,14 @@ export const changeCases: LimitCases = {
     scene.allowsCount(limit, (n) => schedule([scene.createItem(`c${n}`)]), 409, 'too-many-requests'),
   ),
   'Edits per change request': long(async (scene, limit) => {
-    const { id } = await scene.accepts(schedule([scene.createItem('app', 0)]));
+    type Saved = Readonly<Record<'id' | 'hash', string>>;
+    let saved = await scene.accepts<Saved>(schedule([scene.createItem('app', 0)]));
     const edit = (n: number): RawRequest => ({
-      ...schedule([scene.createItem('app', n + 1)]),
+      ...schedule([scene.createItem('app', n + 1)], { hash: saved.hash }),
       method: 'PUT',
-      path: `/v1/requests/${id}`,
+      path: `/v1/requests/${saved.id}`,
     });
-    for (let n = 0; n < limit; n++) await scene.accepts(edit(n));
+    for (let n = 0; n < limit; n++) saved = await scene.accepts<Saved>(edit(n));
     await scene.refuses(edit(limit), 409, 'too-many-edits');
   }),
   'Comments per user and change request': long(async (scene, limit) => {

@@ -15,12 +15,14 @@ import { validateSecretName, SecretNameInput } from './secret-name-input';
 import { SecretValueInput } from './secret-value-input';
 import { notifyWarning } from '../../ui/notices';
 import { WriteWarnings } from '../publishing/write-warnings';
+import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';
+import { usePinned } from '../../ui/use-pinned';
 
 interface PutSecretProps {
   readonly projectId: string;
   /** Undefined if the user enters the name. */
   readonly name?: string | undefined;
-  /** The existing secret, if any. */
+  /** The latest state of the secret, if it exists. */
   readonly existing?: Secret | undefined;
   readonly onClose: () => void;
 }
@@ -43,7 +45,9 @@ function notifySaved({ projectId, name, usedBy, isUnchanged, warnings = [] }: Se
 const versionOfMissingSecret = 0;
 
 /** Creates or rotates a secret. */
-export function PutSecret({ projectId, name: fixedName, existing, onClose }: PutSecretProps) {
+export function PutSecret({ projectId, name: fixedName, existing: latest, onClose }: PutSecretProps) {
+  const pin = usePinned(latest);
+  const existing = pin.record;
   const [name, setName] = useState(fixedName ?? '');
   const [value, setValue] = useState('');
   const [shouldKeepPrevious, setShouldKeepPrevious] = useInputState(true);
@@ -82,6 +86,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
     const params = { path: { projectId, name }, header, query };
     const body = {
       value,
+      expectedVersion: existing?.version,
       note,
       keepPrevious,
       stages,
@@ -99,6 +104,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       projectId={projectId}
       label={label}
       disabledReason={disabledReason}
+      disabled={pin.isOutdated}
       onPublish={save}
       isPublishing={saveSecret.isPending}
       error={saveSecret.error}
@@ -120,6 +126,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       title={existing ? `Rotate ${name}` : creationTitle}
       label={label}
       disabledReason={disabledReason}
+      isOutdated={pin.isOutdated}
       isPending={saveSecret.isPending}
       error={saveSecret.error}
       onSubmit={save}
@@ -146,6 +153,9 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
           onChange={setNote}
         />
       )}
+      <ChangedElsewhere pin={pin} mutation={saveSecret}>
+        {latest ? <LatestVersion {...latest} /> : 'The secret was deleted.'}
+      </ChangedElsewhere>
     </SecretDialog>
   );
 }

@@ -10,6 +10,7 @@ interface SecretDialogProps {
   readonly title: string;
   readonly label: string;
   readonly disabledReason?: string | undefined;
+  readonly isOutdated?: boolean;
   readonly isPending: boolean;
   readonly error: unknown;
   readonly onSubmit: () => void;
@@ -24,7 +25,7 @@ export function SecretDialog({ projectId, title, label, onSubmit, onClose, child
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     event.stopPropagation();
-    if (!props.actions && props.disabledReason === undefined && !props.isPending) onSubmit();
+    if (!props.actions && props.disabledReason === undefined && !props.isOutdated && !props.isPending) onSubmit();
   };
   return (
     <Dialog isStacked onClose={onClose} title={title} size={props.actions ? 'lg' : undefined}>
@@ -36,7 +37,12 @@ export function SecretDialog({ projectId, title, label, onSubmit, onClose, child
               {Boolean(props.error) && <ErrorAlert error={props.error} />}
               <PublishTarget projectId={projectId} />
               <Group justify="flex-end" gap="sm">
-                <ChangeButton type="submit" loading={props.isPending} disabledReason={props.disabledReason}>
+                <ChangeButton
+                  type="submit"
+                  loading={props.isPending}
+                  disabled={props.isOutdated}
+                  disabledReason={props.disabledReason}
+                >
                   {label}
                 </ChangeButton>
               </Group>

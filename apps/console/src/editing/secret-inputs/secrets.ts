@@ -1,7 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { hasCode } from '../../api/problem';
+import { hasCode, Problem } from '../../api/problem';
 import { fetchAllPages, queryClient } from '../../api/queries';
 import { reportPublished } from '../publishing/pending-restarts';
 import { useChange } from '../../ui/use-change';
@@ -40,13 +40,8 @@ export const usePutSecret = (projectId: string, onSaved: (secret: Secret) => voi
     ({ name, ...body }: SecretInput, header, query) => {
       const params = { path: { projectId, name }, header, query };
       return dataOf(api.PUT('/v1/projects/{projectId}/secrets/{name}', { params, body })).catch((error: unknown) => {
-        if (!hasCode(error, 'version-conflict')) throw error;
-        void queryClient.invalidateQueries(secretsQuery(projectId));
-        throw new Error(
-          body.expectedVersion === 0
-            ? `The secret ${name} already exists. Rotate it instead, or choose another name.`
-            : `Someone else has just changed the secret ${name}. Close this dialog and check it first.`,
-        );
+        if (!hasCode(error, 'version-conflict') || body.expectedVersion > 0) throw error;
+        throw new Problem(error.code, `The secret ${name} already exists. Rotate it instead, or choose another name.`);
       });
     },
     {

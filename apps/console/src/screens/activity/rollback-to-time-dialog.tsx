@@ -13,6 +13,7 @@ import { describeProgress, RolloutLink } from '../../editing/publishing/stages/r
 import { ChangeButton } from '../../ui/change-button';
 import { Icon } from '../../ui/icons';
 import { proposeRollback, type RollbackTarget } from './rollback-proposal';
+import { refreshPinnedPreviews } from '../../ui/use-pinned';
 
 interface RollbackProps extends RollbackTarget {
   readonly at: string;
@@ -109,7 +110,11 @@ function RolloutsToHalt({ projectId }: { readonly projectId: string }) {
       const request = { params: { path: { requestId }, header }, body: { note: 'Halted for a rollback.' } };
       return cacheRollout(await dataOf(api.POST('/v1/rollouts/{requestId}/halt', request)));
     },
-    { invalidates: [['proposal'], ['activity']], successMessage: ({ title }) => `Halted “${title}”.` },
+    {
+      invalidates: [['activity']],
+      successMessage: ({ title }) => `Halted “${title}”.`,
+      onDone: () => refreshPinnedPreviews(['proposal']),
+    },
   );
   if (rollouts.length === 0) return null;
   return (

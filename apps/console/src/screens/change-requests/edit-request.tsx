@@ -37,6 +37,8 @@ import type { RequestedItem } from './change-groups';
 import type { EditedItem, EditItemProps } from './edit-item';
 import { EditItem } from './edit-item';
 import { RequestProject } from '../../editing/publishing/request-project';
+import { ChangedElsewhere } from '../../ui/changed-elsewhere';
+import { usePinned } from '../../ui/use-pinned';
 
 const idOf = ({ projectId, key }: Pick<RequestedItem, 'projectId' | 'key'>): string => `${projectId} ${key}`;
 
@@ -74,8 +76,10 @@ function toChangeItem(item: RequestedItem, edited: EditedItem | undefined): Chan
 }
 
 /** Edits a change request's content, schedule and title. Saving resets its approvals. */
-export function EditRequest({ request }: { request: ChangeRequestDetail }) {
-  const { id, items, approvalsNeeded } = request;
+export function EditRequest({ request: latest }: { request: ChangeRequestDetail }) {
+  const pin = usePinned(latest);
+  const request = pin.record;
+  const { items, approvalsNeeded } = request;
   const navigate = useNavigate();
   const [title, setTitle] = useInputState(request.title);
   const [note, setNote] = useState(request.note ?? '');
@@ -104,7 +108,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
         ...(plan && fromPlan(plan)),
         ...((isConfirmed || isStillConfirmed) && { confirm: true }),
       };
-      return editRequest(id, { title, note: note || null, items: changeItems, ...options }, header, query);
+      return editRequest(request, { title, note: note || null, items: changeItems, ...options }, header, query);
     },
     {
       invalidates: [],
@@ -124,7 +128,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
     titleError ?? validateTimes(times, request) ?? planError ?? itemError ?? safeguardErrors.disabledReason;
   const isValidated = edits.every((edit) => edit.isValidated);
   const { trigger, isWaiting } = useDeferredAction(isValidated, () => {
-    if (disabledReason === undefined) save.mutate(safeguardErrors.isConfirmed);
+    if (disabledReason === undefined && !pin.isOutdated) save.mutate(safeguardErrors.isConfirmed);
   });
   return (
     <Screen title={`Edit ${request.title}`} isUserText>
@@ -148,6 +152,9 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
         <ItemCard key={idOf(item)} request={request} item={item} onEdited={onEdited} />
       ))}
       <RolloutChoice request={request} plan={plan} onChange={setPlan} error={save.error} />
+      <ChangedElsewhere pin={pin} mutation={save}>
+        This change request was edited after you opened this form. Saving replaces that edit.
+      </ChangedElsewhere>
       <div className="below">
         {hasCode(save.error, 'stages-required') && <StagesRequired projectId={projectId} isRejected />}
         <SafeguardNotices state={safeguardErrors} />
@@ -160,6 +167,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
           <ChangeButton
             onClick={trigger}
             loading={save.isPending || isWaiting}
+            disabled={pin.isOutdated}
             disabledReason={disabledReason}
             isValidated={isValidated}
           >

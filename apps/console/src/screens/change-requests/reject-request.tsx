@@ -1,17 +1,20 @@
 import { Button, Group, Stack, Textarea } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
+import type { ReactNode } from 'react';
 import { ChangeButton } from '../../ui/change-button';
 import { Dialog } from '../../ui/dialog';
 import { Form } from '../../ui/form';
 
 interface RejectRequestProps {
   readonly title: string;
+  readonly isOutdated?: boolean;
+  readonly children?: ReactNode;
   readonly onReject: (reason: string) => void;
   readonly onClose: () => void;
 }
 
 /** The dialog that rejects a change request. It requires a reason, so that the author knows what to fix. */
-export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) {
+export function RejectRequest({ title, isOutdated, children, onReject, onClose }: RejectRequestProps) {
   const [reason, setReason] = useInputState('');
   const submit = (): void => {
     onClose();
@@ -31,6 +34,7 @@ export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) 
             value={reason}
             onChange={setReason}
           />
+          {children}
           <Group justify="flex-end">
             <Button variant="default" onClick={onClose}>
               Back
@@ -38,6 +42,7 @@ export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) 
             <ChangeButton
               type="submit"
               color="red"
+              disabled={isOutdated}
               disabledReason={reason.trim() === '' ? 'Enter a reason' : undefined}
             >
               Reject

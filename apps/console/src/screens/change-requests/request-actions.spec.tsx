@@ -46,7 +46,10 @@ function show(items: readonly ReturnType<typeof item>[], responses: object = {},
   return renderPage(
     <RouterContextProvider router={createRouter({ routeTree: createRootRoute(), history: createMemoryHistory() })}>
       <RequestedChanges items={request.items} isPending />
-      <RequestActions request={request} hash="h" onReviewed={jest.fn()} />
+      <RequestActions
+        request={request}
+        reviewed={{ record: request, isOutdated: false, pin: jest.fn(), repin: jest.fn() }}
+      />
       <Notices />
     </RouterContextProvider>,
   );

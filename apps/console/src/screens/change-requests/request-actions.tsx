@@ -29,6 +29,8 @@ import { UndoDialog } from '../drafts/undo-dialog';
 import { RejectRequest } from './reject-request';
 import { blockingReasonOf, isAwaitingPublication } from './request-problem';
 import { TemporaryChangeActions } from './temporary-change-actions';
+import { ChangedElsewhere } from '../../ui/changed-elsewhere';
+import type { PinnedRecord } from '../../ui/use-pinned';
 
 const successMessages: Readonly<Record<Decision, string>> = {
   approve: 'Change request approved.',
@@ -66,14 +68,12 @@ const approvalPublishes = (request: ChangeRequestDetail): boolean =>
 
 interface RequestActionsProps {
   readonly request: ChangeRequestDetail;
-  /** Hash of the content that the user has reviewed. */
-  readonly hash: string;
-  /** Called with the new hash once the user has seen newer content. */
-  readonly onReviewed: (hash: string) => void;
+  /** The content that the user has reviewed. The server rejects a decision if it has changed since. */
+  readonly reviewed: PinnedRecord<ChangeRequestDetail>;
 }
 
 /** The buttons for the actions that the server currently allows the user to take on a change request. */
-export function RequestActions({ request, hash, onReviewed }: RequestActionsProps) {
+export function RequestActions({ request, reviewed }: RequestActionsProps) {
   const { id, title, actions, projectIds } = request;
   const [projectId = ''] = projectIds;
   const target = {
@@ -81,7 +81,7 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
     targetIds: request.rotation ? projectIds : targetIdsOf(request.items),
     configs: configsOf(request),
   };
-  const { submitDecision, edit, error, isPending } = useDecision({ request, hash, onReviewed });
+  const { submitDecision, edit, error, isPending } = useDecision(reviewed);
   const handlerFor = (decision: Decision) => () => submitDecision(decision);
   const [isRejecting, rejectDialog] = useDisclosure();
   // The server accepts an approval in case the author returns, but reopening the change request would discard it.
@@ -90,21 +90,16 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
   const buttonProps = { loading: isPending };
   // The server would apply an outdated patch as it is, replacing the other user's value. The editor merges instead.
   const hasPatchConflict = request.items.some((item) => item.patch && item.expectedVersion !== item.currentVersion);
-  if (hash !== request.hash)
-    return (
-      <div className="below">
-        <div className="edit-bar" role="alert">
-          <span className="grow">
-            This change request was edited while you were reviewing it. The latest version is shown above.
-          </span>
-          <Button onClick={() => onReviewed(request.hash)}>I have reviewed it</Button>
-        </div>
-      </div>
-    );
+  const editedNotice = (
+    <ChangedElsewhere pin={reviewed} continueLabel="I have reviewed it">
+      This change request was edited while you were reviewing it. This page shows the latest version.
+    </ChangedElsewhere>
+  );
   return (
     <div className="below">
       {error && !hasCode(error, 'request-changed') && <WriteErrorAlert error={error} />}
-      {(actions.length > 0 || request.state === 'published') && (
+      {!isRejecting && editedNotice}
+      {!reviewed.isOutdated && (actions.length > 0 || request.state === 'published') && (
         <div className="edit-bar">
           {(can('publish') || can('start') || can('approve')) && <PublishTarget {...target} />}
           {can('withdraw') && (
@@ -167,14 +162,17 @@ export function RequestActions({ request, hash, onReviewed }: RequestActionsProp
         <RejectRequest
           title={title}
           onReject={(reason) => submitDecision('reject', reason)}
+          isOutdated={reviewed.isOutdated}
           onClose={rejectDialog.close}
-        />
+        >
+          {editedNotice}
+        </RejectRequest>
       )}
     </div>
   );
 }
 
-function useDecision({ request: { id, projectIds }, hash, onReviewed }: RequestActionsProps) {
+function useDecision({ record: { id, projectIds, hash }, pin }: RequestActionsProps['reviewed']) {
   const [projectId = ''] = projectIds;
   const navigate = useNavigate();
   const [isDecided, setIsDecided] = useState(false);
@@ -187,7 +185,7 @@ function useDecision({ request: { id, projectIds }, hash, onReviewed }: RequestA
       showsErrorsInline: true,
       onDone: (result, { decision }) => {
         reportDecision(decision, result);
-        onReviewed(result.hash);
+        pin(result);
         cacheRequest(result);
         setIsDecided(true);
         if (result.rollout?.state === 'running') void navigate(toRollout({ projectId, requestId: id }));

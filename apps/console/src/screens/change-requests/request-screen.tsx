@@ -1,7 +1,6 @@
 import { Skeleton, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams, useSearch, useNavigate } from '@tanstack/react-router';
-import { useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import { hasCode } from '../../api/problem';
 import type { ChangeRequestDetail, ChangeRequest } from '../../api/change-requests';
@@ -30,6 +29,7 @@ import { ChangeButton } from '../../ui/change-button';
 import type { ApiSchemas } from '../../api/client';
 import { InstanceCount } from '../../editing/publishing/connected-instances';
 import { SecretUsages } from '../secrets/secret-usages';
+import { usePinned } from '../../ui/use-pinned';
 
 export function RequestScreen() {
   const { requestId = '' } = useParams({ strict: false });
@@ -67,8 +67,7 @@ const changedConfigsOf = ({ rotation, items, projectIds: [projectId = ''] }: Cha
 function RequestView({ request }: { request: ChangeRequestDetail }) {
   const { title, items, state, isLive, note, emergency } = request;
   const isPending = !isLive && !closedStates.includes(state);
-  /** Hash of the content that the user has reviewed. The server rejects a decision if the content has changed since. */
-  const [reviewedHash, setReviewedHash] = useState(request.hash);
+  const reviewed = usePinned(request);
   return (
     <Screen
       title={title}
@@ -85,7 +84,7 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
       <RequestProblem request={request} />
       {isPending && <WriteWarnings warnings={request.warnings} projectIds={request.projectIds} />}
       {isPending && <LinkedConsumers configs={changedConfigsOf(request)} />}
-      {request.actions.includes('reopen') && <ReopenRequest request={request} />}
+      {request.actions.includes('reopen') && !reviewed.isOutdated && <ReopenRequest request={reviewed.record} />}
       <div className="request-page">
         <RequestDetails request={request} />
         <div className="request-main">
@@ -107,7 +106,7 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
           <RequestDiscussion request={request} />
         </div>
       </div>
-      <RequestActions request={request} hash={reviewedHash} onReviewed={setReviewedHash} />
+      <RequestActions request={request} reviewed={reviewed} />
     </Screen>
   );
 }

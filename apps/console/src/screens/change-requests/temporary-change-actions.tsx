@@ -20,6 +20,7 @@ import { UserText } from '../../ui/user-text';
 import type { RequestedItem } from './change-groups';
 import { PatchList } from './patch-list';
 import { TextList } from '../../ui/text-list';
+import { pinnedPreview } from '../../ui/use-pinned';
 
 const labels = { keep: 'Make permanent', extend: 'Extend', expire: 'Expire now' } as const;
 type Action = keyof typeof labels;
@@ -99,9 +100,8 @@ async function planTakeover(requestId: string) {
 function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly isExtension: boolean }) {
   const [note, setNote] = useState('');
   const query = useQuery({
+    ...pinnedPreview,
     queryKey: ['takeover', request.id],
-    gcTime: 0,
-    refetchOnWindowFocus: false,
     queryFn: () => planTakeover(request.id),
   });
   const { items = [], rest = [] } = query.data ?? {};
@@ -165,6 +165,7 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
         onPublish={keep.mutate}
         isPublishing={keep.isPending}
         error={keep.error}
+        onOutdated={() => void query.refetch()}
         disabled={items.length === 0}
         changes={items.map(({ projectId }) => ({ projectId, operation: 'update' }))}
         buildRequest={buildChangeset}

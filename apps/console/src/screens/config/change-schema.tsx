@@ -22,6 +22,9 @@ import { SchemaChoice } from '../new-config/schema-choice';
 import { publishText, buildPublishRequest } from './publish-config';
 import { notifyPublished } from './published-version';
 import { TextList } from '../../ui/text-list';
+import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';
+import { usePinned } from '../../ui/use-pinned';
+import { UserText } from '../../ui/user-text';
 
 interface ChangeSchemaProps {
   readonly current: ApiSchemas['ConfigDto'];
@@ -43,6 +46,8 @@ export function ChangeSchema(props: ChangeSchemaProps) {
 /** Publishes the user's draft together with the new schema, because the new schema often requires different values. */
 function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps & { readonly onClose: () => void }) {
   const { projectId } = current;
+  // Without a draft, the base follows the server, and its version may have another schema.
+  const pin = usePinned(current);
   const { text, parsed } = useSubject(editSession.document.view);
   const base = useSubject(editSession.base);
   const [schemaId, setSchemaId] = useState<string | null>(null);
@@ -69,7 +74,9 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
       ? 'Select a schema'
       : schemaId === current.schemaId
         ? 'The config already uses this schema'
-        : undefined;
+        : current.version > base.version
+          ? 'Merge the newer version first'
+          : undefined;
   const isValidated = validation.fetchStatus === 'idle';
   return (
     <Dialog onClose={onClose} title={`Change the schema of ${current.key}`} size="lg">
@@ -102,6 +109,9 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
           </QueryView>
         )}
         <NoteInput value={note} onChange={setNote} />
+        <ChangedElsewhere pin={pin} mutation={publish}>
+          <LatestVersion {...current} /> It uses the schema <UserText>{current.schemaName ?? '(deleted)'}</UserText>.
+        </ChangedElsewhere>
         <PublishActions
           dryRun={dryRun}
           projectId={projectId}
@@ -110,7 +120,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
           isPublishing={publish.isPending}
           error={publish.error}
           disabledReason={disabledReason}
-          disabled={validation.data?.length !== 0}
+          disabled={validation.data?.length !== 0 || pin.isOutdated}
           isValidated={isValidated}
           changes={[{ projectId, operation: 'update', changesSchema: true }]}
           buildRequest={() => request}

@@ -12,6 +12,8 @@ import { undoChanges } from '../../editing/publishing/undo-changes';
 import type { PastChange } from '../../editing/publishing/undo-changes';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { reportPublished } from '../../editing/publishing/pending-restarts';
+import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';
+import { usePinned } from '../../ui/use-pinned';
 
 interface DeleteConfigProps {
   readonly current: ApiSchemas['ConfigDto'];
@@ -29,9 +31,10 @@ async function findDeletion({ projectId, key, version }: ApiSchemas['ConfigDto']
 
 /** Deletes a config, but only if it is still at the version that the user saw. */
 export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
-  const { projectId, key, version } = current;
   const navigate = useNavigate();
   const [isConfirming, dialog] = useDisclosure();
+  const pin = usePinned(current, isConfirming);
+  const { projectId, key, version } = pin.record;
   const items = [{ projectId, key, operation: 'delete' as const, expectedVersion: version }];
   const dryRun = useDryRun(isConfirming ? items : []);
   const remove = useChange(
@@ -65,6 +68,7 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
           kind="config"
           path={`/v1/projects/${projectId}/configs/${key}`}
           name={key}
+          isOutdated={pin.isOutdated}
           onClose={dialog.close}
           footer={(isConfirmed) => (
             <PublishActions
@@ -88,7 +92,11 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
               {null}
             </PublishActions>
           )}
-        />
+        >
+          <ChangedElsewhere pin={pin} mutation={remove}>
+            <LatestVersion {...current} />
+          </ChangedElsewhere>
+        </DeletionDialog>
       )}
     </>
   );

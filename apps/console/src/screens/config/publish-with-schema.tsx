@@ -1,11 +1,11 @@
 import { Stack, Text } from '@mantine/core';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { useAction } from '../../api/actions';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { hasCode } from '../../api/problem';
-import { configQuery, queryClient } from '../../api/queries';
+import { queryClient } from '../../api/queries';
 import { useDryRun } from '../../api/dry-run';
 import type { BaseVersion, EditSession } from '../../editing/document/edit-session';
 import { toBaseVersion } from '../../editing/document/edit-session';
@@ -74,9 +74,6 @@ export function PublishWithSchema({ current, editSession, generated, text, base,
     },
   });
   const isConflict = hasCode(publish.error, 'version-conflict');
-  // Another user published first. Fetch their version, so that the page can offer a merge.
-  // oxlint-disable-next-line react/exhaustive-deps -- Refetch once per conflict.
-  useEffect(() => void (isConflict && queryClient.invalidateQueries(configQuery(projectId, key))), [isConflict]);
   return (
     <Stack>
       {text !== base.text && (

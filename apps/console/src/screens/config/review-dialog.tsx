@@ -5,7 +5,7 @@ import type { ApiSchemas } from '../../api/client';
 import { useAction } from '../../api/actions';
 import { Dialog } from '../../ui/dialog';
 import { hasCode } from '../../api/problem';
-import { schemaQuery, configQuery, queryClient } from '../../api/queries';
+import { schemaQuery } from '../../api/queries';
 import { DiffView } from '../../editing/document/diff-view';
 import { type EditSession, toBaseVersion } from '../../editing/document/edit-session';
 import type { Change } from '../../json/json-changes';
@@ -26,8 +26,8 @@ import { notifyPublished } from './published-version';
 function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: EditSession, onDone: () => void) {
   const [retryReason, setRetryReason] = useState<string>();
   const publish = useAction({
-    mutationFn: (publication: Publication) =>
-      publishText({ projectId, key }, editSession.base.get().version, publication, setRetryReason),
+    mutationFn: ({ baseVersion, ...publication }: Publication & { readonly baseVersion: number }) =>
+      publishText({ projectId, key }, baseVersion, publication, setRetryReason),
     onSettled: () => setRetryReason(undefined),
     onSuccess: (published) => {
       const currentSchema = editSession.base.get();
@@ -35,9 +35,6 @@ function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: Ed
       onDone();
       notifyPublished(published, currentSchema);
     },
-    // Another user published first. Fetch their version, so that the page can offer a merge.
-    onError: (error) =>
-      hasCode(error, 'version-conflict') && queryClient.invalidateQueries(configQuery(projectId, key)),
   });
   return { publish, retryReason };
 }
@@ -109,7 +106,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
           label="Publish"
           canRollOut
           rolloutKeys={[key]}
-          onPublish={(intent) => publish.mutate({ text, note, ...intent })}
+          onPublish={(intent) => publish.mutate({ baseVersion: base.version, text, note, ...intent })}
           isPublishing={publish.isPending}
           error={
             isConflict

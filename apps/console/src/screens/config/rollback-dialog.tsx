@@ -21,6 +21,8 @@ import { UserText } from '../../ui/user-text';
 import { RevisionSecretsWarning } from './changed-secrets-warning';
 import { rollBack, buildPublishRequest } from './publish-config';
 import { notifyPublished } from './published-version';
+import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';
+import { usePinned } from '../../ui/use-pinned';
 
 interface RollbackDialogProps {
   readonly current: ApiSchemas['ConfigDto'];
@@ -46,7 +48,9 @@ export function RollbackDialog({ current, editSession, version, onClose }: Rollb
 
 type PreviewProps = Omit<RollbackDialogProps, 'version'> & { readonly targetRevision: ApiSchemas['RevisionDto'] };
 
-function Preview({ current, editSession, targetRevision, onClose }: PreviewProps) {
+function Preview({ current: latest, editSession, targetRevision, onClose }: PreviewProps) {
+  const pin = usePinned(latest);
+  const current = pin.record;
   const { projectId, key } = current;
   const [note, setNote] = useState('');
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
@@ -73,7 +77,6 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
   const items = isUpdate ? request.items : [{ projectId, key, ...rollback }];
   const dryRun = useRollbackDryRun(access && !isIdentical ? items : []);
   const publish = useAction({
-    // `current` may already be the new version when the write returns, so the old one is taken from this render.
     mutationFn: async (intent: WriteIntent) => {
       const published = await rollBack(current, after, note, intent);
       // A later version belongs to another user.
@@ -112,6 +115,9 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
       )}
       {hasDraft && <Text>Your unpublished draft is not affected.</Text>}
       {!isIdentical && <NoteInput value={note} onChange={setNote} autoFocus />}
+      <ChangedElsewhere pin={pin} mutation={publish}>
+        <LatestVersion {...latest} /> Continue to see what the rollback changes now.
+      </ChangedElsewhere>
       <PublishActions
         dryRun={dryRun}
         projectId={projectId}
@@ -124,7 +130,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
         onPublish={publish.mutate}
         isPublishing={publish.isPending}
         error={publish.error}
-        disabled={isIdentical || access === undefined}
+        disabled={isIdentical || access === undefined || pin.isOutdated}
         changes={[{ projectId, operation: 'update', changesSchema: schemaId !== null }]}
         buildRequest={() => ({ ...request, isRollback: true })}
         onRequested={onClose}

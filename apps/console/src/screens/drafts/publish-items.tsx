@@ -35,6 +35,7 @@ import { ItemList } from './item-list';
 import { SkippedConfigs } from './skipped-configs';
 import { StagedProjects } from './staged-projects';
 import { TextList } from '../../ui/text-list';
+import { pinnedPreview } from '../../ui/use-pinned';
 
 type Item = ApiSchemas['DryRunItemDto'];
 type ConfigRef = Pick<Item, 'projectId' | 'key'>;
@@ -87,13 +88,7 @@ const countConfigs = (count: number): string => (count === 1 ? '1 config was' : 
 
 /** Previews config changes across projects, and publishes the selected ones. */
 export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...props }: PublishItemsProps) {
-  const query = useQuery({
-    queryKey: ['proposal', ...queryKey],
-    staleTime: 0,
-    gcTime: 0,
-    refetchOnWindowFocus: false,
-    queryFn: fetchProposal,
-  });
+  const query = useQuery({ ...pinnedPreview, queryKey: ['proposal', ...queryKey], queryFn: fetchProposal });
   return (
     <QueryView query={query}>
       {(proposal) =>

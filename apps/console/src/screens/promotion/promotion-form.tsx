@@ -25,6 +25,7 @@ import { DeletionWarning } from './deletion-warning';
 import { isLinked, selectAllConfigs } from './differences';
 import type { Choices, PromotionScope, Difference } from './differences';
 import { usePromotion } from './use-promotion';
+import { pinnedPreview, refreshPinnedPreviews } from '../../ui/use-pinned';
 
 interface PromotionFormProps {
   readonly scope: PromotionScope;
@@ -38,7 +39,8 @@ interface PromotionFormProps {
 const pageSize = 25;
 
 function refreshPreviews(): void {
-  for (const queryKey of [['promotion'], ['dry run']]) void queryClient.resetQueries({ queryKey });
+  refreshPinnedPreviews(['promotion']);
+  void queryClient.resetQueries({ queryKey: ['dry run'] });
 }
 
 /** Lists the differences between two environments, and promotes the selected fields or whole configs. */
@@ -230,8 +232,7 @@ function SourceBehind({ scope, differences, onChooseBase }: SourceBehindProps) {
   const { data: fromBase } = useQuery({
     queryKey: ['promotion', target.id, 'from base', source.id, configKey],
     enabled: canReadBase && isSourceAnEnvironment,
-    staleTime: Infinity,
-    gcTime: 0,
+    ...pinnedPreview,
     queryFn: () => previewPromotion(target.id, { keepConflicts: true, ...(configKey && { keys: [configKey] }) }),
   });
   // Start with the configs in which the target is behind base, and keep those in which the source is behind too.

@@ -5,9 +5,7 @@ import { useDryRun } from '../../api/dry-run';
 import { subjectOf } from '../value-table/field-names';
 import { fetchDifferences } from './differences';
 import type { Choices, PromotionScope } from './differences';
-
-/** A preview must not change under the user's selection, so it is refreshed only after a version conflict. */
-const frozen = { staleTime: Infinity, gcTime: 0 };
+import { pinnedPreview } from '../../ui/use-pinned';
 
 const describe = (names: readonly string[], noun: string): string =>
   names.length === 1 ? String(names[0]) : formatCount(names.length, noun);
@@ -16,7 +14,7 @@ const describe = (names: readonly string[], noun: string): string =>
 export function usePromotion(scope: PromotionScope, choices: Choices, keepConflicts: boolean) {
   const { source, target } = scope;
   const list = useQuery({
-    ...frozen,
+    ...pinnedPreview,
     queryKey: ['promotion', target.id, source.id, scope.configKey],
     queryFn: () => fetchDifferences(scope),
   });
@@ -34,7 +32,7 @@ export function usePromotion(scope: PromotionScope, choices: Choices, keepConfli
   const include = keys.flatMap((key) => pointersOf(key).map((pointer) => ({ key, pointer })));
   const body = { from: source.id, keys, keepConflicts, ...(include.length > 0 && { include }) };
   const wholeDryRun = useQuery({
-    ...frozen,
+    ...pinnedPreview,
     queryKey: ['promotion', target.id, body],
     enabled: keys.length > 0,
     queryFn: () => previewPromotion(target.id, body),

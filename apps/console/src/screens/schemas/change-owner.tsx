@@ -10,6 +10,9 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { OwnerChoice } from './owner-choice';
 import type { Owner } from './owners';
 import { useSchemaPermissions } from './owners';
+import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';
+import { usePinned } from '../../ui/use-pinned';
+import { OwnerName } from './owner-name';
 
 interface ChangeOwnerProps {
   readonly schema: ApiSchemas['SchemaDto'];
@@ -36,11 +39,12 @@ export function ChangeOwner(props: ChangeOwnerProps) {
 }
 
 function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { readonly onClose: () => void }) {
-  const { id: schemaId, name, projectId, version: expectedVersion } = schema;
+  const pin = usePinned(schema);
+  const { id: schemaId, name, content, projectId, version: expectedVersion } = pin.record;
   const [owner, setOwner] = useState<Owner>(projectId);
   const changeOwner = useChange(
     (next: Owner, header) => {
-      const body = { content: new JsonText(schema.content.text), projectId: next, expectedVersion };
+      const body = { content: new JsonText(content.text), projectId: next, expectedVersion };
       return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId }, header }, body }));
     },
     {
@@ -59,6 +63,9 @@ function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { rea
         <div>
           <OwnerChoice value={owner} onChange={setOwner} />
         </div>
+        <ChangedElsewhere pin={pin} mutation={changeOwner}>
+          <LatestVersion {...schema} /> It is editable by <OwnerName owner={schema.projectId} />.
+        </ChangedElsewhere>
         {changeOwner.error && <ErrorAlert error={changeOwner.error} />}
         <Group justify="flex-end">
           <Button variant="default" onClick={onClose}>
@@ -67,7 +74,7 @@ function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { rea
           <Button
             onClick={() => changeOwner.mutate(owner)}
             loading={changeOwner.isPending}
-            disabled={owner === projectId}
+            disabled={owner === projectId || pin.isOutdated}
           >
             Save
           </Button>

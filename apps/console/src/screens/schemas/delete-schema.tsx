@@ -9,15 +9,19 @@ import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { notifySuccess } from '../../ui/notices';
 import { toRestorableSchema } from './deleted-schema';
+import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';
+import { usePinned } from '../../ui/use-pinned';
 
 /** A button that deletes a schema. If any configs use the schema, the dialog lists them and blocks the deletion. */
 export function DeleteSchema({ schema }: { schema: ApiSchemas['SchemaDto'] }) {
   const { id: schemaId, name } = schema;
   const [isConfirming, dialog] = useDisclosure();
+  const pin = usePinned(schema, isConfirming);
+  const query = { expectedVersion: pin.record.version };
   const navigate = useNavigate();
   const remove = useChange(
     (_input: undefined, header) =>
-      dataOf(api.DELETE('/v1/schemas/{schemaId}', { params: { path: { schemaId }, header } })),
+      dataOf(api.DELETE('/v1/schemas/{schemaId}', { params: { path: { schemaId }, query, header } })),
     {
       invalidates: [],
       onDone: () => {
@@ -40,10 +44,14 @@ export function DeleteSchema({ schema }: { schema: ApiSchemas['SchemaDto'] }) {
           kind="other"
           path={`/v1/schemas/${schemaId}`}
           name={name}
+          isOutdated={pin.isOutdated}
           onConfirm={() => remove.mutate(undefined)}
           onClose={dialog.close}
         >
           <p>No configs or other schemas use it.</p>
+          <ChangedElsewhere pin={pin}>
+            <LatestVersion {...schema} />
+          </ChangedElsewhere>
         </DeletionDialog>
       )}
     </>

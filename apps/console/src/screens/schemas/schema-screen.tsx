@@ -193,9 +193,6 @@ function PublishSchema({ current: { id: schemaId, version }, editSession, draft,
       showsErrorsInline: true,
     },
   );
-  const isConflict = hasCode(save.error, 'version-conflict');
-  // Another user published first. Fetch their version, so that the page can offer a merge.
-  useEffect(() => void (isConflict && queryClient.invalidateQueries(schemaQuery(schemaId))), [isConflict, schemaId]);
   // Clear the last error when the base version changes, because the error no longer applies.
   // oxlint-disable-next-line react/exhaustive-deps -- Depending on `save` would clear each error as soon as it appears.
   useEffect(() => save.reset(), [base]);

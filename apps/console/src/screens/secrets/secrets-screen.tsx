@@ -29,6 +29,8 @@ import { PublishButton } from '../../editing/publishing/publish-button';
 import { reportPublished } from '../../editing/publishing/pending-restarts';
 import { UserText } from '../../ui/user-text';
 import { publishText, buildPublishRequest } from '../config/publish-config';
+import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';
+import { usePinned } from '../../ui/use-pinned';
 
 /** Loads the secrets of the given projects. Projects whose secrets are not loaded or not accessible are omitted. */
 const useSecretsOf = (projects: readonly Project[]) =>
@@ -41,18 +43,13 @@ const useSecretsOf = (projects: readonly Project[]) =>
       }),
   });
 
-interface DialogState {
-  readonly name?: string;
-  readonly existing?: Secret;
-}
-
 export function SecretsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/secrets' });
   const list = useQuery(secretsQuery(projectId));
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const family = useProjectFamily(projectId);
   const relatedProjects = useSecretsOf((family?.accessible ?? []).filter(({ id }) => id !== projectId));
-  const [dialog, setDialog] = useState<DialogState>();
+  const [dialog, setDialog] = useState<{ readonly name?: string }>();
   const canEdit = access?.permissions.includes('config.update') === true;
   const isEnvironment = family !== undefined && family.current.parentId !== null;
   const base = isEnvironment ? relatedProjects.find(({ project }) => project.id === family.parent?.id) : undefined;
@@ -85,7 +82,7 @@ export function SecretsScreen() {
                   secret={secret}
                   missingIn={missingIn(secret.name)}
                   canEdit={canEdit}
-                  onRotate={() => setDialog({ name: secret.name, existing: secret })}
+                  onRotate={() => setDialog({ name: secret.name })}
                 />
               ))}
             </Table>
@@ -102,7 +99,14 @@ export function SecretsScreen() {
       {missingSecrets.length > 0 && (
         <MissingSecrets secrets={missingSecrets} canEdit={canEdit} onCreate={(name) => setDialog({ name })} />
       )}
-      {dialog && <PutSecret projectId={projectId} {...dialog} onClose={() => setDialog(undefined)} />}
+      {dialog && (
+        <PutSecret
+          projectId={projectId}
+          name={dialog.name}
+          existing={list.data?.find(({ name }) => name === dialog.name)}
+          onClose={() => setDialog(undefined)}
+        />
+      )}
     </Screen>
   );
 }
@@ -159,7 +163,9 @@ interface SecretRowProps {
 function SecretRow({ secret, missingIn, canEdit, onRotate }: SecretRowProps) {
   // `namedBy` lists the configs that contain a reference to this secret which is not resolved yet.
   const { projectId, name, version, usedBy, namedBy, updatedBy, updatedByName, updatedAt } = secret;
-  const remove = useDeleteSecret(secret);
+  const [isDeleting, setIsDeleting] = useState(false);
+  const pin = usePinned(secret, isDeleting);
+  const remove = useDeleteSecret(pin.record);
   return (
     <tr>
       <td>
@@ -189,7 +195,7 @@ function SecretRow({ secret, missingIn, canEdit, onRotate }: SecretRowProps) {
       <td className="col-narrow">
         {canEdit && (
           <Group gap="xs" justify="flex-end" wrap="nowrap">
-            {secret.undoableUntil && <UndoRotationButton key={version} secret={secret} />}
+            {secret.undoableUntil && <UndoRotationButton secret={secret} />}
             <Button size="compact-sm" variant="default" onClick={onRotate} aria-label={`Rotate: ${name}`}>
               Rotate
             </Button>
@@ -198,13 +204,18 @@ function SecretRow({ secret, missingIn, canEdit, onRotate }: SecretRowProps) {
                 label="Delete"
                 target={name}
                 message={
-                  <>
+                  <Stack gap="xs">
                     <PublishTarget projectId={projectId} />
                     No published config references it, but a pending change request may need it. Its value cannot be
                     recovered.
-                  </>
+                    <ChangedElsewhere pin={pin}>
+                      <LatestVersion {...secret} />
+                    </ChangedElsewhere>
+                  </Stack>
                 }
                 loading={remove.isPending}
+                isReady={!pin.isOutdated}
+                onOpenChange={setIsDeleting}
                 onConfirm={() => remove.mutate(undefined)}
               />
             )}

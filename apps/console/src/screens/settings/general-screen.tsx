@@ -7,8 +7,7 @@ import { useCompleteFamily } from '../../ui/project-family';
 import { CopyableText } from '../../ui/copyable-text';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
-import { UserText } from '../../ui/user-text';
-import { ProjectForm } from './project-form';
+import { ProjectFacts, ProjectForm } from './project-form';
 
 export function GeneralScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/settings' });
@@ -34,18 +33,9 @@ function Details({ project }: { project: Project }) {
       <QueryView query={useQuery(projectPermissionsQuery(project.id))}>
         {({ permissions }) =>
           permissions.includes('project.update') ? (
-            <ProjectForm project={project} />
+            <ProjectForm key={project.id} project={project} />
           ) : (
-            <dl className="facts">
-              <dt>Name</dt>
-              <dd>
-                <UserText>{project.name}</UserText>
-              </dd>
-              <dt>Description</dt>
-              <dd>
-                <UserText>{project.description ?? 'None'}</UserText>
-              </dd>
-            </dl>
+            <ProjectFacts project={project} />
           )
         }
       </QueryView>

@@ -1,5 +1,4 @@
 import { Group, Stack, Textarea, TextInput } from '@mantine/core';
-import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { projectQuery, queryClient } from '../../api/queries';
@@ -8,13 +7,28 @@ import type { Project } from '../../ui/project-family';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
+import { ChangedElsewhere } from '../../ui/changed-elsewhere';
+import { usePinnedFields } from '../../ui/use-pinned';
+import { UserText } from '../../ui/user-text';
 
 type Edits = ApiSchemas['UpdateProjectDto'];
 
+export const ProjectFacts = ({ project: { name, description } }: { readonly project: Project }) => (
+  <dl className="facts">
+    <dt>Name</dt>
+    <dd>
+      <UserText>{name}</UserText>
+    </dd>
+    <dt>Description</dt>
+    <dd>
+      <UserText>{description ?? 'None'}</UserText>
+    </dd>
+  </dl>
+);
+
 /** Edits the name and description of a project or an environment. */
 export function ProjectForm({ project, onSaved }: { project: Project; onSaved?: () => void }) {
-  // Only edited fields are sent, so that another user's change to the other field stays.
-  const [edits, setEdits] = useState<Edits>({});
+  const form = usePinnedFields<Edits>({ name: project.name, description: project.description });
   const save = useChange(
     (body: Edits, header) =>
       dataOf(api.PATCH('/v1/projects/{projectId}', { params: { path: { projectId: project.id }, header }, body })),
@@ -23,15 +37,15 @@ export function ProjectForm({ project, onSaved }: { project: Project; onSaved?: 
       successMessage: ({ name }) => `Saved ${name}.`,
       onDone: (saved) => {
         queryClient.setQueryData(projectQuery(saved.id).queryKey, saved);
-        setEdits({});
+        form.reset();
         onSaved?.();
       },
       showsErrorsInline: true,
     },
   );
-  const { name, description } = { ...project, ...edits };
+  const { name, description } = form.values;
   return (
-    <Form onSubmit={() => save.mutate(edits)}>
+    <Form onSubmit={() => save.mutate(form.edits)}>
       <Stack maw="36rem">
         <TextInput
           label="Name"
@@ -39,21 +53,20 @@ export function ProjectForm({ project, onSaved }: { project: Project; onSaved?: 
           required
           data-autofocus
           value={name}
-          onChange={({ currentTarget }) => setEdits({ ...edits, name: currentTarget.value })}
+          onChange={({ currentTarget }) => form.edit({ name: currentTarget.value })}
         />
         <Textarea
           label="Description"
           rows={3}
           value={description ?? ''}
-          onChange={({ currentTarget }) => setEdits({ ...edits, description: currentTarget.value || null })}
+          onChange={({ currentTarget }) => form.edit({ description: currentTarget.value || null })}
         />
+        <ChangedElsewhere pin={form}>
+          <ProjectFacts project={project} />
+        </ChangedElsewhere>
         {save.error && <ErrorAlert error={save.error} />}
         <Group>
-          <ChangeButton
-            type="submit"
-            loading={save.isPending}
-            disabled={name === project.name && description === project.description}
-          >
+          <ChangeButton type="submit" loading={save.isPending} disabled={!form.isEdited || form.isOutdated}>
             Save
           </ChangeButton>
         </Group>

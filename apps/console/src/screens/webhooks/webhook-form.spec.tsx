@@ -1,6 +1,7 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen } from '@testing-library/react';
 import { mockApi, renderPage } from '../../../test/render-page';
+import type { ApiSchemas } from '../../api/client';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';
 
@@ -24,7 +25,7 @@ describe('WebhookForm', () => {
   const form = (projectId: string, onSubmit = jest.fn()) => (
     <WebhookForm
       projectId={projectId}
-      initial={initialInput}
+      webhook={initialInput as ApiSchemas['WebhookDto']}
       label="Add"
       onSubmit={onSubmit}
       isPending={false}
@@ -40,7 +41,8 @@ describe('WebhookForm', () => {
     await user.click(screen.getByLabelText('A change request is published'));
     await user.click(screen.getByRole('button', { name: 'Add' }));
     const events = ['config.changed', 'request.published'];
-    expect(onSubmit).toHaveBeenCalledWith({ ...initialInput, events, format: 'slack', includeEnvironments: true });
+    const edits = { events, format: 'slack', includeEnvironments: true };
+    expect(onSubmit).toHaveBeenCalledWith({ ...initialInput, ...edits }, edits);
   });
 
   it.each([
@@ -55,7 +57,10 @@ describe('WebhookForm', () => {
     await user.click(screen.getByLabelText(/Slack/));
     await user.click(screen.getByRole('button', { name: 'Add' }));
     const events = expect.arrayContaining(['request.opened', 'request.failed', 'config.emergency', 'rollout.halted']);
-    expect(onSubmit).toHaveBeenCalledWith({ ...initialInput, events, format: 'slack', includeEnvironments });
+    expect(onSubmit).toHaveBeenCalledWith(
+      { ...initialInput, events, format: 'slack', includeEnvironments },
+      expect.anything(),
+    );
   });
 
   it('names the environments whose changes are not sent, until they are included', async () => {

@@ -1,14 +1,15 @@
-import { chatEventTypes, isChatFormat } from '@config-guardian/values';
+import { chatEventTypes, isChatFormat, webhookLabel } from '@config-guardian/values';
 import { Checkbox, Radio, Stack, TextInput } from '@mantine/core';
-import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { projectQuery } from '../../api/queries';
 import { useEnvironments } from '../../shell/use-environments';
 import { DialogForm } from '../../ui/form';
 import type { EventType } from './event-labels';
-import { eventLabels } from './event-labels';
+import { describeTriggers, eventLabels } from './event-labels';
+import { ChangedElsewhere } from '../../ui/changed-elsewhere';
+import { usePinnedFields } from '../../ui/use-pinned';
+import { UserText } from '../../ui/user-text';
 
 type Format = ApiSchemas['WebhookFormat'];
 
@@ -24,38 +25,41 @@ export interface WebhookInput {
 interface WebhookFormProps {
   readonly projectId: string;
   /** The webhook to edit. In a new one, the fields that the user has not touched follow the URL and the format. */
-  readonly initial?: WebhookInput;
-  /** Set if the current URL is hidden. The field may then stay empty. */
-  readonly maskedUrl?: string | undefined;
+  readonly webhook?: ApiSchemas['WebhookDto'];
   /** The submit button's label. */
   readonly label: string;
-  readonly onSubmit: (input: WebhookInput) => void;
+  readonly onSubmit: (input: WebhookInput, edits: Partial<WebhookInput>) => void;
   readonly isPending: boolean;
   readonly error: Error | null;
 }
 
 /** The form for a webhook's URL, description, payload format and events. */
-export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, isPending, error }: WebhookFormProps) {
-  const [url, setUrl] = useInputState(initial?.url ?? '');
-  const [description, setDescription] = useInputState(initial?.description ?? '');
-  const [chosenEvents, setEvents] = useState<string[] | undefined>(initial?.events);
-  const [chosenFormat, setFormat] = useState<string | undefined>(initial?.format);
-  const [chosenInclusion, setIncludeEnvironments] = useInputState(initial?.includeEnvironments);
+export function WebhookForm({ projectId, webhook, label, onSubmit, isPending, error }: WebhookFormProps) {
+  const maskedUrl = webhook && isChatFormat(webhook.format) ? webhookLabel(webhook) : undefined;
+  const form = usePinnedFields<Partial<WebhookInput>>({
+    url: maskedUrl === undefined ? (webhook?.url ?? '') : '',
+    description: webhook?.description ?? '',
+    events: webhook?.events,
+    format: webhook?.format,
+    includeEnvironments: webhook?.includeEnvironments,
+  });
   const { data: currentProject } = useQuery(projectQuery(projectId));
-  const format = chosenFormat ?? (url.startsWith('https://hooks.slack.com/services/') ? 'slack' : 'standard');
-  const events = chosenEvents ?? (isChatFormat(format) ? [...chatEventTypes] : ['config.changed']);
-  const includeEnvironments = chosenInclusion ?? (isChatFormat(format) && currentProject?.parentId === null);
+  const {
+    url = '',
+    description = '',
+    format = url.startsWith('https://hooks.slack.com/services/') ? 'slack' : 'standard',
+    events = isChatFormat(format) ? [...chatEventTypes] : ['config.changed'],
+    includeEnvironments = isChatFormat(format) && currentProject?.parentId === null,
+  } = form.values;
   const environmentNames = useEnvironments(projectId)
     .map(({ name }) => name)
     .join(', ');
   return (
     <DialogForm
       submitLabel={label}
-      canSubmit={events.length > 0}
+      canSubmit={events.length > 0 && !form.isOutdated}
       mutation={{ isPending, error }}
-      onSubmit={() =>
-        onSubmit({ url, description, events: events as EventType[], format: format as Format, includeEnvironments })
-      }
+      onSubmit={() => onSubmit({ url, description, events, format, includeEnvironments }, form.edits)}
     >
       <TextInput
         label="Payload URL"
@@ -65,17 +69,26 @@ export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, is
         required={maskedUrl === undefined}
         data-autofocus
         value={url}
-        onChange={setUrl}
+        onChange={({ currentTarget }) => form.edit({ url: currentTarget.value })}
       />
-      <TextInput label="Description" description="Optional" value={description} onChange={setDescription} />
-      <Radio.Group label="Format" value={format} onChange={setFormat}>
+      <TextInput
+        label="Description"
+        description="Optional"
+        value={description}
+        onChange={({ currentTarget }) => form.edit({ description: currentTarget.value })}
+      />
+      <Radio.Group label="Format" value={format} onChange={(next) => form.edit({ format: next as Format })}>
         <Stack gap="xs" mt="xs">
           <Radio value="standard" label="Standard JSON" />
           <Radio value="slack" label="Chat message (Slack, Mattermost or Rocket.Chat)" />
           <Radio value="teams" label="Microsoft Teams card (Workflows)" />
         </Stack>
       </Radio.Group>
-      <Checkbox.Group label="Trigger when" value={events} onChange={setEvents}>
+      <Checkbox.Group
+        label="Trigger when"
+        value={events}
+        onChange={(next) => form.edit({ events: next as EventType[] })}
+      >
         <Stack gap="xs" mt="xs">
           {Object.entries(eventLabels).map(([type, eventLabel]) => (
             <Checkbox key={type} value={type} label={eventLabel} />
@@ -89,8 +102,14 @@ export function WebhookForm({ projectId, initial, maskedUrl, label, onSubmit, is
             !includeEnvironments && environmentNames !== '' && `Changes in ${environmentNames} are NOT sent.`
           }
           checked={includeEnvironments}
-          onChange={setIncludeEnvironments}
+          onChange={({ currentTarget }) => form.edit({ includeEnvironments: currentTarget.checked })}
         />
+      )}
+      {webhook && (
+        <ChangedElsewhere pin={form}>
+          It now sends the {webhook.format} format to <UserText>{webhookLabel(webhook)}</UserText>, and triggers{' '}
+          {describeTriggers(webhook.events)}. Description: <UserText>{webhook.description ?? 'None'}</UserText>
+        </ChangedElsewhere>
       )}
     </DialogForm>
   );

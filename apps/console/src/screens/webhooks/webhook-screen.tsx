@@ -1,4 +1,4 @@
-import { webhookLabel, isChatFormat } from '@config-guardian/values';
+import { webhookLabel } from '@config-guardian/values';
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
@@ -180,14 +180,13 @@ interface EditWebhookProps {
 
 /** The dialog that edits a webhook. Editing keeps the signing secret, so the receiver needs no changes. */
 function EditWebhook({ webhook, onClose }: EditWebhookProps) {
-  const { projectId, id: webhookId, url, description, events, format, includeEnvironments } = webhook;
-  const maskedUrl = isChatFormat(format) ? webhookLabel(webhook) : undefined;
+  const { projectId, id: webhookId } = webhook;
   const updateWebhook = useChange(
-    (input: WebhookInput, header) =>
+    ({ description, ...edits }: Partial<WebhookInput>, header) =>
       dataOf(
         api.PATCH('/v1/projects/{projectId}/webhooks/{webhookId}', {
           params: { path: { projectId, webhookId }, header },
-          body: { ...input, url: input.url || undefined, description: input.description || null },
+          body: { ...edits, description: description === '' ? null : description },
         }),
       ),
     {
@@ -201,16 +200,9 @@ function EditWebhook({ webhook, onClose }: EditWebhookProps) {
     <Dialog onClose={onClose} title="Edit webhook" size="lg">
       <WebhookForm
         projectId={projectId}
-        maskedUrl={maskedUrl}
-        initial={{
-          url: maskedUrl === undefined ? url : '',
-          description: description ?? '',
-          events,
-          format,
-          includeEnvironments,
-        }}
+        webhook={webhook}
         label="Save"
-        onSubmit={(input) => updateWebhook.mutate(input)}
+        onSubmit={(_input, edits) => (Object.keys(edits).length > 0 ? updateWebhook.mutate(edits) : onClose())}
         isPending={updateWebhook.isPending}
         error={updateWebhook.error}
       />

@@ -227,7 +227,7 @@ const changeRequests: ExampleBodies = {
     Temporary: { ...portChange(6436), until: '2099-01-31T17:00:00Z' },
     'A promotion': { title: 'Promote to production', promotion: { projectId: 'ENVIRONMENT_ID' } },
   },
-  editRequest: { Minimal: portChange(6437) },
+  editRequest: { Minimal: { ...portChange(6437), hash } },
   approveRequest: { Minimal: { hash } },
   rejectRequest: { Minimal: { hash, note: 'The new port is not open yet.' } },
   publishRequest: { Minimal: { hash } },

@@ -162,7 +162,8 @@ export class ChangeRequestsController {
     operationId: 'editRequest',
     summary: 'Edit a change request',
     description:
-      'Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. ' +
+      'Replaces the items, schedule and title of the version identified by `hash`. This clears all approvals and ' +
+      'reopens a rejected change request. ' +
       'Available to its authors, if they have the roles for all of its changes. A change request can be edited ' +
       'at most 100 times. If `requireWork` is omitted, it keeps its value while there are stages. Null resets it.',
   })

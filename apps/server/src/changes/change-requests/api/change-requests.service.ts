@@ -27,12 +27,12 @@ import {
   ChangeRequestContents,
   type ChangeRequestContent,
 } from '../reading/change-request-contents';
-import type { CreateRequestDto, DecideRequestDto } from '../input/change-request-input.dto';
+import type { CreateRequestDto, DecideRequestDto, EditRequestDto } from '../input/change-request-input.dto';
 import { ChangeRequestPublisher } from '../publishing/change-request-publisher';
 import { ChangeRequestReader, type ChangeRequestResponse } from '../reading/change-request-reader';
 import { ChangeRequestRebaser } from '../publishing/change-request-rebaser';
 import { approveChangeRequest } from '../commands/approve-change-request.command';
-import { editChangeRequestV5 } from '../commands/edit-change-request.command';
+import { editChangeRequestV5, type ExpectedHash } from '../commands/edit-change-request.command';
 import { openChangeRequestV5, type Reopening } from '../commands/open-change-request.command';
 import { withdrawChangeRequest } from '../commands/withdraw-change-request.command';
 import { intentOf } from '../../../content/write-gate/change-intent';
@@ -221,10 +221,11 @@ export class ChangeRequestsService {
     return { ...(await this.reader.get(first, context)), ...(others.length > 0 && { others }) };
   }
 
-  async edit(id: string, dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
+  async edit(id: string, dto: EditRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
     if (this.consensus.findRepeated(context)) return this.reader.get(id, context);
     const changeRequest = requireChangeRequest(this.consensus.state, context, id);
     requireMayEdit(this.consensus.state, context, changeRequest);
+    requireUnchangedHash(changeRequest, dto.hash);
     await this.#enforceEditLimit(id, context);
     const requireWork = dto.requireWork === undefined && dto.stages ? workChoiceOf(changeRequest) : dto.requireWork;
     const metadata = parseMetadata(this.consensus.state, {
@@ -236,7 +237,7 @@ export class ChangeRequestsService {
     const { items: previousItems } = await this.contents.read(changeRequest, context.deadline);
     const items = carryOverBaseVersions(this.consensus.state, previousItems, await parseChangeInputs(dto.items));
     const undo = await this.#verifyUndo(dto.reverts, items, context);
-    await this.#propose('edit', { requestId: id, ...metadata, ...undo }, items, context);
+    await this.#propose('edit', { requestId: id, expectedHash: dto.hash, ...metadata, ...undo }, items, context);
     return this.reader.get(id, context);
   }
 
@@ -251,7 +252,7 @@ export class ChangeRequestsService {
     if (!reasons.some(Boolean)) return this.reader.get(id, context);
     await this.#enforceEditLimit(id, context);
     const { metadata, items } = await this.#toRebased(changeRequest, content, context);
-    await this.#propose('edit', { requestId: id, ...metadata }, items, context);
+    await this.#propose('edit', { requestId: id, expectedHash: dto.hash, ...metadata }, items, context);
     return this.reader.get(id, context);
   }
 
@@ -351,7 +352,7 @@ export class ChangeRequestsService {
   /** Validates the items, and proposes the command that opens or edits the change request. */
   async #propose(
     action: 'open' | 'edit',
-    metadata: ChangeRequestMetadata & Reopening & { readonly requestId: string },
+    metadata: ChangeRequestMetadata & Reopening & ExpectedHash & { readonly requestId: string },
     items: readonly ChangeInput[],
     context: RequestContext,
   ) {

@@ -9,6 +9,7 @@ import { requireNoRotation } from '../rules/rotation.rules';
 import {
   changeRequestAuditNote,
   requireAuthor,
+  requireUnchangedHash,
   resultOf,
   writeChangeRequest,
 } from '../rules/write-change-request.rules';
@@ -46,10 +47,23 @@ export const editChangeRequestV3 = defineCommand({ ...editChangeRequestV2, versi
 /** Like version 3, but the payload may have `requireWork`. */
 export const editChangeRequestV4 = defineCommand({ ...editChangeRequestV3, version: 4, since: requiringWork.since });
 
-/** Like version 4, but the payload may have `isRollback`, and its items `lastGoodUntil`. */
-export const editChangeRequestV5 = defineCommand<ChangeRequestInput, ChangeRequestResult>({
+export interface ExpectedHash {
+  /** The hash that the edit is based on, which keeps concurrent edits from overwriting each other. */
+  readonly expectedHash?: string;
+}
+
+/** Like version 4, but the payload may have `isRollback` and `expectedHash`, and its items `lastGoodUntil`. */
+export const editChangeRequestV5 = defineCommand<ChangeRequestInput & ExpectedHash, ChangeRequestResult>({
   ...editChangeRequestV4,
   version: 5,
   since: 10,
-  before: { command: editChangeRequestV4, payload: ({ isRollback: _isRollback, ...payload }) => payload },
+  before: {
+    command: editChangeRequestV4,
+    payload: ({ isRollback: _isRollback, expectedHash: _expectedHash, ...payload }) => payload,
+  },
+  apply(state, { expectedHash, ...payload }, context) {
+    if (expectedHash !== undefined)
+      requireUnchangedHash(requireChangeRequest(state, context, payload.requestId), expectedHash);
+    return editChangeRequestV4.apply(state, payload, context);
+  },
 });

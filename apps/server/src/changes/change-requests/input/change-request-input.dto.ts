@@ -171,13 +171,20 @@ export class CreateRequestDto extends RequestTimesDto {
   readonly requireWork?: boolean | null;
 }
 
-export class EditRequestDto extends CreateRequestDto {}
-
 const IsHash = () =>
   applyDecorators(
     IsString(),
     Matches(/^[0-9a-f]{64}$/, { message: 'must be the "hash" of the change request that you reviewed' }),
   );
+
+export class EditRequestDto extends CreateRequestDto {
+  @ApiProperty({
+    ...hashProperty,
+    description: 'The `hash` that you read. The edit fails with `request-changed` if there has been another since.',
+  })
+  @IsHash()
+  readonly hash: string;
+}
 
 export class DecideRequestDto {
   @ApiProperty({ ...hashProperty, example: 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855' })

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import type { RequestContext } from '../../../common/http/request-context';
 import { SecretValues } from '../../../content/secret-values/secret-values';
-import type { SecretName } from '../../../content/secrets/commands/put-secret.command';
+import { requireVersion, type SecretName } from '../../../content/secrets/commands/put-secret.command';
 import type { Repeatable } from '../../../content/secrets/commands/repeat-secret.command';
 import { SecretsService } from '../../../content/secrets/secrets.service';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
@@ -17,6 +17,7 @@ import { requireNoStages, requirePublishableRotation } from '../rules/rotation.r
 import type { PendingRotation } from '../rules/rotation.rules';
 import type { CreateRotationDto } from '../input/rotations.dto';
 import { findRotationWarnings } from '../../../content/secrets/rotation-warnings';
+import { secretOf } from '../../../content/secret-values/secret.rules';
 
 /**
  * Opens and publishes rotations: change requests that give a secret a new value. The value waits in `pendingSecrets`,
@@ -46,6 +47,7 @@ export class RotationWriter {
         warnings.filter((warning) => !options.stages || warning.requestId === replacedRolloutId),
       );
       const sealed = await this.secrets.preparePending(secret, requestId, dto.value);
+      requireVersion(secretOf(this.consensus.state, secret.projectId, secret.name), dto.expectedVersion ?? null);
       const keepPrevious = this.secrets.shouldKeepPrevious(secret, dto);
       return { ...secret, requestId, sealed, note: dto.note || null, keepPrevious, ...options };
     };
