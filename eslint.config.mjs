@@ -70,6 +70,8 @@ export default [
       'apps/server/src/storage/{database,redis}/**',
       'apps/server/src/**/{fetch-backup,key-pair,unreadable-requests}.ts',
       'apps/cli/src/**/{listener,send-request}.ts',
+      // Stored audit summaries are hashed, so they are never reworded.
+      'apps/server/src/storage/audit/sentences/parse-summary.ts',
       // These only shorten a message for display.
       'apps/cli/src/api/policy-errors.ts',
       'apps/console/src/api/import.ts',

@@ -10645,7 +10645,7 @@ paths:
         - name: actorId
           required: false
           in: query
-          description: Filter by user ID or email address.
+          description: Filter by user ID or email address. Includes the user's sign-ins and sign-outs.
           schema:
             type: string
         - name: command
@@ -10682,6 +10682,33 @@ paths:
           description: "Only return the records of environments that are or were productions, and the records that can change who reaches them: those of users, teams and API tokens, and of access to their base projects and linked projects. For system administrators and audit tokens. Cannot be combined with `projectId`. Defaults to `false`."
           schema:
             type: boolean
+        - name: category
+          required: false
+          in: query
+          description: Filter by a category of commands.
+          schema:
+            type: string
+            enum:
+              - config
+              - changeset
+              - request
+              - rollout
+              - secret
+              - schema
+              - share
+              - project
+              - environment
+              - protection
+              - api-key
+              - role
+              - team-role
+              - delegation
+              - webhook
+              - user
+              - team
+              - session
+              - token
+              - cluster
       responses:
         "200":
           description: OK
@@ -22913,6 +22940,20 @@ components:
           pattern: \S
           example: checkout
           description: A new name, in case the old one has been reused.
+    AuditUserDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 0b9f7c1e-3d52-4c8a-9a41-6e2f5d7b8c90
+        name:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: "The name to display: the user's email address, with `(deleted)` for a deleted user. Only readers of the whole log see the domain of a deleted user's address. Null if the user was erased."
+      required:
+        - id
+        - name
     AuditSubjectDto:
       type: object
       properties:
@@ -22996,6 +23037,11 @@ components:
           type: string
           example: ada@example.com
           description: The email address of a deleted user who is not erased. Only for readers of the whole log.
+        user:
+          nullable: true
+          description: The user who acted. Unlike `actorId`, it is also set for a sign-in or sign-out. Null for the system.
+          allOf:
+            - $ref: "#/components/schemas/AuditUserDto"
         requestId:
           type: string
           example: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
@@ -23017,10 +23063,10 @@ components:
           example: null
         summary:
           type: string
-          description: A one-line description of the command.
+          description: The description that was stored and hashed. Display `sentence` instead.
           example: update config app.settings
         sentence:
-          description: The summary for display, without IDs and hashes, split around the subject's `name`. If the subject has no name, `beforeName` holds the whole text, with any `formerName`, or the ID of an erased user.
+          description: The record as a sentence with names, split around the subject's `name`. If the subject has no name, `beforeName` holds the whole text. The wording can change in any release.
           allOf:
             - $ref: "#/components/schemas/AuditSentenceDto"
         versionBefore:
@@ -23048,6 +23094,7 @@ components:
         - at
         - actorId
         - actorEmail
+        - user
         - requestId
         - command
         - subject

@@ -56,9 +56,8 @@ const ignoredFields: readonly {
   },
   {
     path: /^\/v1\/audit\?/,
-    text: /"type":"(user|role)","id":"[^"]*","name":null|"summary":"revoke token/,
     fields: /^items\.sentence\.(beforeName|afterName)$/,
-    reason: 'it is human-readable text, which now names deleted users and the owner of a revoked token',
+    reason: 'it is human-readable text',
   },
   {
     path: /^\/v1\/audit\?.*&production=true$/,

@@ -60,6 +60,6 @@ it('a pipeline sets up a project with a manage token, and an editor gets a new c
   expect(await editor('publish', id)).toMatchObject({ code: 0 });
   expect((await editor('get', 'limits', '--raw', '-p', production)).out).toBe('{"max":5}\n');
   expect((await pipeline('audit', 'list')).out).toMatch(
-    /set delegation: adminsCopyProject off, editorsCreateConfigs on/i,
+    /admins cannot create projects like it, editors can create configs/,
   );
 });

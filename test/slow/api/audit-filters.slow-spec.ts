@@ -34,6 +34,21 @@ async function recordsOf(session: Pick<Session, 'accessToken'>, filter: string):
 const outcomesOf = (records: readonly AuditRecord[]): readonly string[] =>
   records.map(({ command, outcome }) => `${command.split('@', 1)[0]} ${outcome}`);
 
+describe('the audit log filtered by user', () => {
+  it('includes their sign-ins and sign-outs, also within a category', async () => {
+    const project = await world.aProject();
+    const lead = await world.aMember(project, 'admin');
+    await world.as(lead, 'put', `/v1/projects/${project.id}/protection`).send({ approvals: 1 }).expect(200);
+    await world.as(lead, 'post', '/v1/auth/logout').send({ refreshToken: lead.refreshToken }).expect(204);
+    const outcomesIn = async (filter: string) =>
+      outcomesOf(await recordsOf(world.admin, `actorId=${lead.email}${filter}`));
+
+    expect(await outcomesIn('')).toEqual(['session.end applied', 'protection.set applied', 'session.begin applied']);
+    expect(await outcomesIn('&category=session')).toEqual(['session.end applied', 'session.begin applied']);
+    expect(await outcomesIn('&category=protection')).toEqual(['protection.set applied']);
+  });
+});
+
 describe('the audit log filtered by config', () => {
   it('includes direct, changeset and rejected changes, but not those of similarly named configs', async () => {
     const [shop, other] = [await world.aProject(), await world.aProject()];

@@ -100,13 +100,13 @@ describe('the audit export of production', () => {
     const actions = [
       'create environment live',
       `add user ${user.email} to team ${team}`,
-      `give team ${team} the role admin in all environments`,
+      `grant the role admin to team ${team} in all environments`,
       '(configs: limits, menu)',
       `revoke the role of team ${team}`,
       'delete environment retired',
     ];
     for (const action of actions) expect(out).toContain(action);
-    expect(out).not.toMatch(/staging|create config|log in/);
+    expect(out).not.toMatch(/staging|create config|sign in/);
     expect((await exportOf(project, '--key', 'menu')).out).not.toContain(team);
     expect((await exportOf(project, '--user', user.email)).out).not.toContain(team);
     expect((await exportOf(project, '--command', 'team-role')).out.match(/"applied"/g)).toHaveLength(2);
@@ -128,7 +128,7 @@ describe('the audit export of production', () => {
     expect(out.match(/\(configs: .*\)/g)).toEqual(['(configs: menu, used (deleted))', '(configs: used)']);
   });
 
-  it('names a deleted user in every action, and an erased one by ID', async () => {
+  it('names a deleted user in every action, and an erased one by the start of their ID', async () => {
     const [project, team] = [await world.aProject(), unique('sre')];
     const [admin, leaver] = [await world.aMember(project, 'admin'), await world.aMember(project, 'viewer')];
     await aProduction(project);
@@ -144,21 +144,23 @@ describe('the audit export of production', () => {
         `create user ${user}`,
         `grant the role viewer to user ${user}`,
         `add user ${user} to team ${team}`,
-        `revoke token ""laptop"" of user ${user}`,
       ];
       for (const action of [...actions, ...more]) expect(out).toContain(`"${action}"`);
     };
-    await expectActions(leaver.email);
+    await expectActions(leaver.email, `revoke API token ""laptop"" of user ${leaver.email}`);
 
     await shell.cg('user', 'delete', leaver.email, '--yes');
     await expectActions(`${leaver.email} (deleted)`, `delete user ${leaver.email} (deleted)`);
     const grants = `/v1/audit?projectId=${project.id}&command=role`;
     const { body } = await world.asAdmin('get', grants).expect(200);
     expect(body.items[0].subject).toMatchObject({ name: null, formerName: leaver.email });
-    expect((await world.as(admin, 'get', grants).expect(200)).text).not.toContain(leaver.email);
+    const { text } = await world.as(admin, 'get', grants).expect(200);
+    expect(text).not.toContain(leaver.email);
+    expect(text).toContain(`to user ${leaver.email.split('@')[0]} (deleted)`);
 
     await shell.cg('user', 'erase', leaver.email, '--yes');
-    await expectActions(leaver.userId, `delete user ${leaver.userId}`, `erase user ${leaver.userId}`);
+    const erased = `${leaver.userId.slice(0, 8)} (deleted)`;
+    await expectActions(erased, `erase user ${erased}`, `revoke API token ""laptop"" of user ${erased}`);
     expect((await exportOf(project)).out).not.toContain(leaver.email);
   });
 

@@ -1,6 +1,7 @@
 import type { InfiniteData, QueryKey } from '@tanstack/react-query';
 import { hashKey, infiniteQueryOptions, MutationCache, queryOptions, QueryClient } from '@tanstack/react-query';
 import { backoffMs } from '@config-guardian/values';
+import type { paths } from './api-types';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
 import { isConflict, Problem } from './problem';
@@ -256,19 +257,7 @@ export const deliveriesQuery = (projectId: string, webhookId: string) =>
     return dataOf(api.GET('/v1/projects/{projectId}/webhooks/{webhookId}/deliveries', { params, signal }));
   });
 
-export interface AuditFilter {
-  readonly projectId?: string;
-  readonly include?: 'environments';
-  /** Replaces `projectId` and `include` if `production` is set. */
-  readonly project?: string;
-  readonly production?: boolean;
-  readonly configKey?: string;
-  /** The user's email address, which the API accepts in place of an ID. */
-  readonly actorId?: string;
-  readonly command?: string;
-  readonly since?: string;
-  readonly until?: string;
-}
+export type AuditFilter = Omit<NonNullable<paths['/v1/audit']['get']['parameters']['query']>, 'limit' | 'cursor'>;
 
 export const auditLogQuery = (filter: AuditFilter) =>
   filteredPagedQuery(['audit', filter], (cursor, signal) =>

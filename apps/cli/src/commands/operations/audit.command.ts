@@ -13,7 +13,9 @@ import { loadUserNames } from '../shared/user-names';
 type AuditRecord = ApiSchemas['AuditDto'];
 
 type Options = Readonly<
-  { limit?: number; production?: true } & Partial<Record<'since' | 'until' | 'user' | 'command' | 'key', string>>
+  { limit?: number; production?: true } & Partial<
+    Record<'since' | 'until' | 'user' | 'category' | 'command' | 'key', string>
+  >
 >;
 
 const defaultLimit = 50;
@@ -36,6 +38,7 @@ export const auditCommand = (): Command =>
       .option('--since <time>', 'Only records since this time: 2h, "yesterday 18:00" or 2026-12-24T18:00')
       .option('--until <time>', 'Only records up to this time')
       .option('--user <email>', 'Only actions of this user, by email address or ID')
+      .option('--category <name>', 'Only a category such as session, api-key or protection')
       .option('--command <type>', 'Only a command such as config.update, or a group such as config')
       .option('--key <key>', 'Only records of this config')
       .option('--production', 'Only records of current and former productions, and of changes to who can reach them')
@@ -50,10 +53,10 @@ async function listRecords(context: Context, options: Options): Promise<void> {
   const isCsv = out.format === 'csv';
   const { limit = isCsv ? Infinity : defaultLimit } = options;
   const { records, isAuditToken } = await fetchRecords(context, options, limit);
-  const userOf = ({ actorId, actorEmail, formerActorEmail }: AuditRecord) => {
-    // An audit token cannot look up deleted users, so the records name them.
-    const formerName = formerActorEmail ? `${formerActorEmail} (deleted)` : isAuditToken ? actorId : null;
-    return [actorId, actorEmail ?? formerName] as const;
+  const userOf = (record: AuditRecord) => {
+    const { id, name } = record.user ?? { id: record.actorId, name: record.actorEmail };
+    // An audit token cannot look up deleted users.
+    return [id, name ?? (isAuditToken ? id : null)] as const;
   };
   out.list(records.slice(0, limit), {
     INDEX: ({ index }) => index,
@@ -91,8 +94,8 @@ async function fetchRecords(
   options: Options,
   limit: number,
 ): Promise<{ readonly records: readonly AuditRecord[]; readonly isAuditToken: boolean }> {
-  const { since, until, user, command, key, production } = options;
-  const filters = { ...parseTimeRange({ since, until }), actorId: user, command, configKey: key };
+  const { since, until, user, category, command, key, production } = options;
+  const filters = { ...parseTimeRange({ since, until }), actorId: user, category, command, configKey: key };
   const list = (scope: Query) => api.list<AuditRecord>('/v1/audit', { ...filters, ...scope }, limit + 1);
   const me = await api.get<ApiSchemas['MeDto']>('/v1/auth/me').catch((error: unknown) => {
     if (error instanceof ApiError && error.code === 'forbidden') return undefined;

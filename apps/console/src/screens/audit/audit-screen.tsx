@@ -18,7 +18,6 @@ import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
-import { DeletedUser } from '../../ui/people';
 import { UserText } from '../../ui/user-text';
 import { Screen } from '../../ui/screen';
 import { StatusBadge } from '../../ui/status-badge';
@@ -32,6 +31,8 @@ import { FilterBar } from '../../ui/timeline/filter-bar';
 import { ConfigFilter, ProjectFilter, SuggestInput, useSyncedText } from '../../ui/timeline/filter-inputs';
 import type { FilterInputProps } from '../../ui/timeline/filter-inputs';
 import { readAuditSearch } from './audit-search';
+
+type AuditCategory = NonNullable<AuditFilter['category']>;
 
 /** A project's own audit log covers only the current environment. The system audit log includes all of them. */
 function toProjectFilter(projectId: string | undefined, { project, production }: AuditSearch): AuditFilter {
@@ -48,7 +49,7 @@ function toAuditFilter(
     ...toProjectFilter(projectId, { project, production }),
     ...((projectId ?? project) && config && { configKey: config }),
     ...(who && { actorId: who }),
-    ...(what && { command: what }),
+    ...(what && { category: what as AuditCategory }),
     ...toTimeBounds(range),
   };
 }
@@ -162,44 +163,42 @@ function RecordCells({ record, showsProject }: RecordCellsProps) {
   );
 }
 
-/**
- * Shows who made the change. A sign-in record has no actor, so it shows the user who signed in, who is the record's
- * subject.
- */
-function Actor({ record: { actorId, actorEmail, command, subject } }: { record: ApiSchemas['AuditDto'] }) {
-  const [id, name] =
-    command.startsWith('session.begin') && subject.type === 'user' ? [subject.id, subject.name] : [actorId, actorEmail];
+function Actor({ record }: { record: ApiSchemas['AuditDto'] }) {
+  const { id, name } = record.user ?? { id: record.actorId, name: record.actorEmail };
   if (name !== null) return <UserText>{name}</UserText>;
   if (id === null) return 'system';
   // The actor filter finds an erased user only by ID.
   return (
     <TextLink to="." search={{ who: id }}>
-      <DeletedUser id={id} />
+      a deleted user
     </TextLink>
   );
 }
 
-/** Record categories, keyed by command name prefix. */
-const categories = [
-  ['config', 'Configs'],
-  ['changeset', 'Changesets'],
-  ['request', 'Change requests'],
-  ['rollout', 'Rollouts'],
-  ['secret', 'Secrets'],
-  ['schema', 'Schemas'],
-  ['project', 'Projects'],
-  ['environment', 'New environments'],
-  ['role', 'Members'],
-  ['team-role', 'Team roles'],
-  ['delegation', 'Delegation'],
-  ['webhook', 'Webhooks'],
-  ['user', 'Users'],
-  ['team', 'Teams'],
-  ['session', 'Sessions'],
-  ['token', 'API tokens'],
-] as const;
+const categoryLabels: Readonly<Record<AuditCategory, string>> = {
+  config: 'Configs',
+  changeset: 'Changesets',
+  request: 'Change requests',
+  rollout: 'Rollouts',
+  secret: 'Secrets',
+  schema: 'Schemas',
+  share: 'Sharing',
+  project: 'Projects',
+  environment: 'New environments',
+  protection: 'Protection',
+  'api-key': 'API keys',
+  role: 'Members',
+  'team-role': 'Team roles',
+  delegation: 'Delegation',
+  webhook: 'Webhooks',
+  user: 'Users',
+  team: 'Teams',
+  session: 'Sessions',
+  token: 'API tokens',
+  cluster: 'Cluster',
+};
 /** These categories do not belong to a project. */
-const globalCategories: ReadonlySet<string> = new Set(['schema', 'user', 'team', 'session', 'token']);
+const globalCategories: ReadonlySet<string> = new Set(['schema', 'user', 'team', 'session', 'token', 'cluster']);
 
 interface AuditFiltersProps {
   /** The current project, or undefined in the system audit log. */
@@ -242,7 +241,7 @@ function AuditFilters({ projectId, search }: AuditFiltersProps) {
       <Select
         aria-label="Category"
         placeholder="Category"
-        data={categories
+        data={Object.entries(categoryLabels)
           .filter(([value]) => projectId === undefined || !globalCategories.has(value))
           .map(([value, label]) => ({ value, label }))}
         clearable

@@ -3,7 +3,6 @@ import type { ApiSchemas } from '../../api/client';
 import { ClampedText } from '../../ui/clamped-text';
 import { EnvironmentBadge } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
-import { DeletedUser } from '../../ui/people';
 import { UserText } from '../../ui/user-text';
 
 type Subject = ApiSchemas['AuditDto']['subject'];
@@ -12,41 +11,22 @@ type Subject = ApiSchemas['AuditDto']['subject'];
  * Describes an audit record in one sentence. The name of the affected item is a link if the console has a screen for
  * it.
  */
-export function RecordSummary({ record }: { record: ApiSchemas['AuditDto'] }) {
-  const { command, subject, sentence } = record;
+export function RecordSummary({ record: { subject, sentence } }: { record: ApiSchemas['AuditDto'] }) {
   const before = sentence.beforeName.replace(/^[a-z]/, (letter) => letter.toUpperCase());
-  const after = sentence.afterName;
-  const { name } = subject;
-  // The user who signed in is already shown as the actor.
-  const isSignIn = command.startsWith('session.begin');
-  // The sentence already has any former name.
-  if (!name && !subject.formerName && !isSignIn && subject.type === 'user' && record.outcome === 'applied') {
-    const [start, end] = before.split(subject.id);
-    return (
-      <Summary title={before}>
-        {start} <DeletedUser id={subject.id} />
-        {end}
-      </Summary>
-    );
-  }
-  if (!name || isSignIn) return <Summary title={before}>{before}</Summary>;
   return (
-    <Summary title={before + name + after}>
-      {before}
-      <SubjectLink subject={subject}>
-        <UserText>{name}</UserText>
-      </SubjectLink>
-      {after}
-    </Summary>
+    <span className="clamped summary" title={`${before}${subject.name ?? ''}${sentence.afterName}`}>
+      <UserText>
+        {before}
+        {subject.name && (
+          <SubjectLink subject={subject}>
+            <UserText>{subject.name}</UserText>
+          </SubjectLink>
+        )}
+        {sentence.afterName}
+      </UserText>
+    </span>
   );
 }
-
-/** Clamped to a few lines, with the full text as a tooltip. */
-const Summary = ({ title, children }: { title: string; children: ReactNode }) => (
-  <span className="clamped summary" title={title}>
-    <UserText>{children}</UserText>
-  </span>
-);
 
 function SubjectLink({
   subject: { type, id, projectId, projectName },

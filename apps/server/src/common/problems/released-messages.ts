@@ -1,6 +1,7 @@
-// The only module that parses the server's stored sentences. Commands up to cluster version 4 stored some facts only as
-// text, in outcomes, event notes and audit summaries. That text is frozen: existing rows contain it, and the state hash
-// covers the summaries and some notes. A new command stores what programs need in fields, and adds nothing here.
+// Parses the server's stored sentences. Commands up to cluster version 4 stored some facts only as text, in outcomes,
+// event notes and audit summaries. That text is frozen: existing rows contain it, and the state hash covers the summaries
+// and some notes. A new command stores what programs need in fields, and adds nothing here. The audit log's sentences
+// are in `storage/audit/sentences`.
 
 /** Maps released messages to their current wording. `%` stands for a variable part, and the parts keep their order. */
 type Wording = Readonly<Record<string, string>>;
@@ -215,59 +216,22 @@ const hashSuffix = / \(sha256 ([0-9a-f]{64})\)$/;
 
 export const extractSummaryHash = (summary: string): string | undefined => hashSuffix.exec(summary)?.[1];
 
-const gracePeriodSummary = /^(replace the API key, the old one works )(\d+) s( more)$/;
+const tokenPrefix = /^with token ("(?:[^"\\]|\\.)*"): /s;
 
-/**
- * Current wording for stored summaries. Summaries whose sentence is in a release's recorded responses cannot be listed
- * here, such as "sign in with the company account", "bring shop back" and "replace the API key at once".
- */
-const summaryWording: readonly (readonly [stored: RegExp, current: string])[] = [
-  [/^remove deleted (project|environment|schema) (.+) for good$/, 'permanently delete $1 $2'],
-  [/^remove a deleted (user|webhook) for good$/, 'permanently delete $1'],
-  [/^encrypt (\d+) secrets anew$/, 're-encrypt $1 secrets'],
-  [/^purge (\d+) expired logins$/, 'purge $1 expired sessions'],
-  [
-    /^end a login of user (\S+), because a refresh token of it was used twice$/,
-    'end a session of user $1, because its refresh token was reused',
-  ],
-  [
-    /^end the logins of a user whom the provider refuses$/,
-    'end the sessions of a user whom the identity provider rejects',
-  ],
-  [
-    /^revoke the tokens for programs of a user whom the provider has refused for a week$/,
-    'revoke the API tokens of a user whom the identity provider has rejected for a week',
-  ],
-];
-
-const units = [
-  ['day', 86_400],
-  ['hour', 3_600],
-  ['minute', 60],
-  ['second', 1],
-] as const;
-
-/** Formats a duration in the largest unit that gives a whole number. */
-function formatDuration(seconds: number): string {
-  const [unit, secondsPerUnit] =
-    units.find(([, unitSeconds]) => seconds % unitSeconds === 0) ?? (['second', 1] as const);
-  return new Intl.NumberFormat('en', { style: 'unit', unit, unitDisplay: 'long' }).format(seconds / secondsPerUnit);
+/** Separates the action from the name of the API token that ran it, and drops the hash. */
+export function splitSummary(summary: string): { readonly tokenName: string | undefined; readonly action: string } {
+  const quotedName = tokenPrefix.exec(summary)?.[1];
+  return {
+    tokenName: quotedName && (JSON.parse(quotedName) as string),
+    action: withoutTokenName(summary).replace(hashSuffix, ''),
+  };
 }
-
-export const summaryInCurrentWording = (summary: string): string =>
-  summaryWording
-    .reduce((reworded, [stored, current]) => reworded.replace(stored, current), summary)
-    .replace(hashSuffix, '')
-    .replace(
-      gracePeriodSummary,
-      (_all, before: string, seconds: string, after: string) => before + formatDuration(Number(seconds)) + after,
-    );
 
 /** Reads the name from the audit summary of `project.remove@1`, which is in the hash chain and so never changes. */
 export const purgedProjectNameIn = (summary: string): string | undefined =>
   /^remove deleted (?:project|environment) (.*) for good$/s.exec(summary)?.[1];
 
-const withoutTokenName = (summary: string): string => summary.replace(/^with token "(?:[^"\\]|\\.)*": /s, '');
+const withoutTokenName = (summary: string): string => summary.replace(tokenPrefix, '');
 
 /** Reads the audit summary of `project.delete`. */
 export const deletedEnvironmentNameIn = (summary: string): string | undefined =>

@@ -1,6 +1,7 @@
 import { reject } from '../../common/problems/rejected';
 import type { CommandDefinition } from '../consensus/command';
 import { commandName } from '../consensus/command';
+import { auditCategories } from './audit-categories';
 import type { AuditQuery } from './audit.dto';
 import type { Instant } from './rfc3339';
 
@@ -16,6 +17,17 @@ export function expandCommandFilter(
   return commands
     .filter(({ type }) => matchesType(filter, type))
     .map(({ type, version }) => commandName(type, version));
+}
+
+/** Returns the versioned names of the commands that match both filters, or undefined if neither is set. */
+export function selectCommands(
+  { command, category }: Pick<AuditQuery, 'command' | 'category'>,
+  commands: readonly Pick<CommandDefinition, 'type' | 'version'>[],
+): readonly string[] | undefined {
+  const named = command === undefined ? undefined : expandCommandFilter(command, commands);
+  if (category === undefined) return named;
+  const inCategory = auditCategories[category].flatMap((filter) => expandCommandFilter(filter, commands));
+  return inCategory.filter((name) => named?.includes(name) ?? true);
 }
 
 const matchesType = (filter: string, type: string): boolean => type === filter || type.startsWith(`${filter}.`);

@@ -4,12 +4,15 @@ import type { StateView } from '../consensus/state/state';
 import type { AuditRecordEntity } from '../consensus/tables/audit-record.entity';
 import type { AuditDto } from './audit.dto';
 import type { ProjectDirectory } from './project-directory';
-import { formatSentence, nameDeletedSubject, nameTokenOwner } from './record-sentence';
+import { actingUserIdOf } from './record-actor';
+import { formatSentence } from './sentences/record-sentence';
+import type { VisibleNames } from './sentences/visible-names';
 
 /** Converts a record to its API format, using the current names of its actor, subject and projects. */
 export function toAuditDto(
   state: StateView,
   registry: CommandRegistry,
+  names: VisibleNames,
   record: AuditRecordEntity,
   changedProjects: readonly AffectedProject[] = [],
 ): AuditDto {
@@ -23,11 +26,13 @@ export function toAuditDto(
     environment: null,
   };
   const name = registry.nameOfSubject(state, { type, id }) ?? null;
+  const userId = actingUserIdOf(record);
   return {
     index,
     at,
     actorId,
     actorEmail: (actorId && registry.actors.emailOf(state, actorId)) ?? null,
+    user: userId === null ? null : { id: userId, name: names.user(userId) ?? null },
     requestId,
     command,
     subject: {
@@ -40,7 +45,7 @@ export function toAuditDto(
       places: affectedProjects,
     },
     ...outcome,
-    sentence: formatSentence(record, name),
+    sentence: formatSentence(record, name, names),
   };
 }
 
@@ -58,14 +63,6 @@ export function withFormerNames(
   }));
   // The subject of a role is the user who has it.
   const formerName = type === 'user' || type === 'role' ? actors.formerEmailOf(state, id) : undefined;
-  const namedRecord = { ...record, subject: { ...record.subject, formerName, places } };
-  const labelOf = (userId: string): string => {
-    const formerEmail = actors.formerEmailOf(state, userId);
-    return formerEmail ? `${formerEmail} (deleted)` : (actors.emailOf(state, userId) ?? userId);
-  };
-  return {
-    ...namedRecord,
-    formerActorEmail: actors.formerEmailOf(state, record.actorId ?? ''),
-    sentence: type === 'token' ? nameTokenOwner(record.sentence, labelOf) : nameDeletedSubject(namedRecord),
-  };
+  const formerActorEmail = actors.formerEmailOf(state, record.actorId ?? '');
+  return { ...record, subject: { ...record.subject, formerName, places }, formerActorEmail };
 }

@@ -3,6 +3,8 @@ import { IsIn, IsOptional } from 'class-validator';
 import { PageQuery } from '../../common/http/pagination/page';
 import { IsStringUpTo } from '../../common/http/validation/bounds';
 import { IsFlag } from '../../common/http/validation/is-flag';
+import type { AuditCategory } from './audit-categories';
+import { auditCategories } from './audit-categories';
 import { IsTimestamp } from './is-timestamp';
 
 export class AuditQuery extends PageQuery {
@@ -30,7 +32,9 @@ export class AuditQuery extends PageQuery {
   @IsStringUpTo(255)
   readonly configKey?: string;
 
-  @ApiPropertyOptional({ description: 'Filter by user ID or email address.' })
+  @ApiPropertyOptional({
+    description: "Filter by user ID or email address. Includes the user's sign-ins and sign-outs.",
+  })
   @IsOptional()
   @IsStringUpTo(200)
   readonly actorId?: string;
@@ -77,6 +81,11 @@ export class AuditQuery extends PageQuery {
   })
   @IsFlag()
   readonly production?: boolean;
+
+  @ApiPropertyOptional({ enum: Object.keys(auditCategories), description: 'Filter by a category of commands.' })
+  @IsOptional()
+  @IsIn(Object.keys(auditCategories))
+  readonly category?: AuditCategory;
 }
 
 /** A project or environment that a command affected. The API lists these under `places`. */
@@ -177,6 +186,21 @@ export class AuditSentenceDto {
   readonly afterName: string;
 }
 
+export class AuditUserDto {
+  @ApiProperty({ example: '0b9f7c1e-3d52-4c8a-9a41-6e2f5d7b8c90' })
+  readonly id: string;
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: 'ada@example.com',
+    description:
+      "The name to display: the user's email address, with `(deleted)` for a deleted user. Only readers of the whole " +
+      "log see the domain of a deleted user's address. Null if the user was erased.",
+  })
+  readonly name: string | null;
+}
+
 const hashSchema = {
   pattern: '^[0-9a-f]{64}$',
   example: '9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08',
@@ -211,6 +235,13 @@ export class AuditDto {
   })
   readonly formerActorEmail?: string;
 
+  @ApiProperty({
+    type: AuditUserDto,
+    nullable: true,
+    description: 'The user who acted. Unlike `actorId`, it is also set for a sign-in or sign-out. Null for the system.',
+  })
+  readonly user: AuditUserDto | null;
+
   @ApiProperty({ example: '5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11' })
   readonly requestId: string;
 
@@ -231,14 +262,17 @@ export class AuditDto {
   })
   readonly code: string | null;
 
-  @ApiProperty({ description: 'A one-line description of the command.', example: 'update config app.settings' })
+  @ApiProperty({
+    description: 'The description that was stored and hashed. Display `sentence` instead.',
+    example: 'update config app.settings',
+  })
   readonly summary: string;
 
   @ApiProperty({
     type: AuditSentenceDto,
     description:
-      "The summary for display, without IDs and hashes, split around the subject's `name`. If the subject has no " +
-      'name, `beforeName` holds the whole text, with any `formerName`, or the ID of an erased user.',
+      "The record as a sentence with names, split around the subject's `name`. If the subject has no name, " +
+      '`beforeName` holds the whole text. The wording can change in any release.',
   })
   readonly sentence: AuditSentenceDto;
 

@@ -99,8 +99,8 @@ describe('AuditService.list', () => {
     const hash = auditLog.stub.auditHead.hash;
     const project = { projectId, projectName: 'shop', environment: null };
     const subject = { type, id, name: 'the app', ...project, places: [project] };
-    const sentence = { beforeName: 'update config ', afterName: ` ${lastRecordIndex}` };
-    const extraFields = { actorEmail: null, subject, sentence, previousHash: expect.any(String), hash };
+    const sentence = { beforeName: `update config app ${lastRecordIndex} (`, afterName: ')' };
+    const extraFields = { actorEmail: null, user: null, subject, sentence, previousHash: expect.any(String), hash };
     expect(items).toEqual([{ ...rest, ...extraFields }]);
     expect(nextCursor).not.toBeNull();
   });

@@ -15,7 +15,7 @@ import { History } from '../consensus/history';
 import {
   toUpperBound,
   toLowerBound,
-  expandCommandFilter,
+  selectCommands,
   requireKnownCommand,
   requireKnownConfig,
 } from './audit-filter.rules';
@@ -29,6 +29,7 @@ import { type KnownProjects, KnownProjectsCache } from './known-projects';
 import { findProductionRecords, type ProductionScope, toProductionScope } from './production-search';
 import { RecordSearch, changesetListsOf } from './record-search';
 import { parseRfc3339 } from './rfc3339';
+import { VisibleNames } from './sentences/visible-names';
 
 interface ProjectSelection {
   /** `[undefined]` for all projects. */
@@ -84,8 +85,10 @@ export class AuditService {
     });
     const limits = { limit: query.limit, maxBytes: this.settings.maxResponseBytes };
     const { state } = this.consensus;
+    const canRead = (projectId: string): boolean => this.#canRead(projectId, context);
+    const names = new VisibleNames(state, this.registry, { directory: known?.directory, canRead });
     const toDto = (record: AuditRecordEntity): AuditDto => {
-      const dto = toAuditDto(state, this.registry, record, changedProjects?.get(record.index));
+      const dto = toAuditDto(state, this.registry, names, record, changedProjects?.get(record.index));
       return known ? withFormerNames(state, this.registry, dto, known.directory) : dto;
     };
     return toPage(records, limits, toDto, ({ index }) => [index]);
@@ -146,12 +149,12 @@ export class AuditService {
   /** Returns the matching records, newest first, and one more than the limit if there is one. */
   async #find(
     transaction: EntityManager,
-    { configKey, command, limit: pageLimit }: AuditQuery,
+    { configKey, command, category, limit: pageLimit }: AuditQuery,
     { projectIds, production, actorIds }: SearchScope,
     [first, last]: readonly [number, number],
     reader: RequestContext,
   ): Promise<readonly AuditRecordEntity[]> {
-    const commands = command === undefined ? undefined : expandCommandFilter(command, this.registry.commands);
+    const commands = selectCommands({ command, category }, this.registry.commands);
     const range = { after: first - 1, below: last + 1 };
     const limit = pageLimit + 1;
     if (production) {

@@ -4,6 +4,7 @@ import type { EntityManager } from 'typeorm';
 import type { IndexBounds } from '../consensus/record-lists';
 import type { ProjectDirectory } from './project-directory';
 import type { ProjectPair } from './project-history';
+import { isSignInSql } from './record-actor';
 
 export interface ProductionScope {
   readonly productionIds: readonly string[];
@@ -72,7 +73,7 @@ const conditions = [
  */
 const newestRecordsSql = `SELECT index FROM audit_records AS records
   WHERE index > $4 AND index < $5
-    AND ($6::text[] IS NULL OR actor_id = ANY ($6))
+    AND ($6::text[] IS NULL OR actor_id = ANY ($6) OR (${isSignInSql} AND subject_id = ANY ($6)))
     AND ($7::text[] IS NULL OR command = ANY ($7))
     AND coalesce(${conditions.map((condition) => `(${condition})`).join(' OR ')}, false)
   ORDER BY index DESC LIMIT $8`;

@@ -5,6 +5,7 @@ import { newestInCombinations } from '../consensus/record-lists';
 import type { HashedHistory } from '../consensus/hashes/hashed-history';
 import type { StateView } from '../consensus/state/state';
 import type { ConfigAuditSource } from './config-audit-source';
+import { signInsAndOutsOf } from './record-actor';
 
 export interface RecordFilter {
   readonly projectId?: string | undefined;
@@ -34,11 +35,14 @@ export class RecordSearch {
     configs: ConfigAuditSource,
     changesetLists: readonly RecordList[],
   ): Promise<readonly number[]> {
-    const { projectId, configKey: key } = filter;
+    const { projectId, configKey: key, actorId, commands } = filter;
     if (projectId !== undefined && key !== undefined) return this.#findForConfig({ projectId, key }, filter, configs);
     const inProject = projectId === undefined ? [] : [recordsWhere((bind) => `project_id = ${bind(projectId)}`)];
     const otherLists = [...changesetLists, ...(projectId === undefined ? [] : configs.sharingRecordsOf(projectId))];
-    return this.#findInAnyScope([inProject, ...otherLists.map((list) => [list])], filter);
+    const indexes = await this.#findInAnyScope([inProject, ...otherLists.map((list) => [list])], filter);
+    if (actorId === undefined || projectId !== undefined) return indexes;
+    const sessionScopes = signInsAndOutsOf(actorId, commands).map((list) => [list]);
+    return [...indexes, ...(await this.#findInAnyScope(sessionScopes, {}))];
   }
 
   /**

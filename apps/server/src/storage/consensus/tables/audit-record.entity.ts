@@ -8,6 +8,8 @@ import { safeInteger, timestamp } from '../../database/columns';
 @Index('audit_records_by_command', ['command', 'index'])
 @Index('audit_records_by_time', ['at', 'index'])
 @Index('audit_records_refused', ['projectId', 'index'], { where: "outcome = 'rejected'" })
+@Index('audit_records_sign_ins', { synchronize: false })
+@Index('audit_records_sign_outs', { synchronize: false })
 export class AuditRecordEntity {
   @PrimaryColumn({ ...safeInteger, comment: 'Log index of the command.' })
   readonly index: number;
