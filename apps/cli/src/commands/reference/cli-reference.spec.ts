@@ -19,7 +19,7 @@ describe('the CLI reference', () => {
     expect(committed).not.toContain('```sh\n```');
   });
 
-  it("shows a command's usage, arguments, options, notes and examples", () => {
+  it("shows a command's arguments, options, notes and examples", () => {
     const command = defineCommand('get', 'Print a config', ['# As YAML', 'cg get app --format yaml'])
       .alias('show')
       .argument('<key>', 'Config key')
@@ -33,21 +33,26 @@ describe('the CLI reference', () => {
     expect(section?.split('\n').filter((line) => line !== '')).toEqual([
       '### cg get',
       'Print a config. Alias: `show`.',
-      '```text',
-      'cg get [options] <key>',
-      '```',
-      '| Argument | Description |',
-      '| -------- | ----------- |',
-      '| `key`    | Config key  |',
-      '| Option            | Description                                    |',
-      '| ----------------- | ---------------------------------------------- |',
-      '| `--format <name>` | Format (one of `json`, `yaml`; default `json`) |',
+      '- `<key>`: Config key',
+      '- `--format <name>`: Format (one of `json`, `yaml`; default `json`)',
       'Set `CG_PROJECT` or use `--project`.',
-      'Examples:',
       '```sh',
       '# As YAML',
       'cg get app --format yaml',
       '```',
+    ]);
+  });
+
+  it('describes an option that many commands share once, and keeps another meaning of its flag in place', () => {
+    const root = createRootCommand().commandsGroup('Write:');
+    for (const name of ['set', 'unset', 'edit', 'apply', 'promote'])
+      root.addCommand(defineCommand(name, 'Write', [`cg ${name}`]).option('--yes', 'Accept all risks'));
+    root.addCommand(defineCommand('delete', 'Delete', ['cg delete']).option('--yes', 'Confirm the deletion'));
+
+    expect(renderReference(root).match(/^- .*`--yes`.*/gm)).toEqual([
+      '- `--yes`: Accept all risks',
+      ...Array<string>(5).fill('- [Shared](#shared-options): `--yes`'),
+      '- `--yes`: Confirm the deletion',
     ]);
   });
 });

@@ -1,7 +1,8 @@
 import type { Argument, Command, Option } from 'commander';
 import { formatExamples, getExamples } from '../../terminal/examples';
 
-type Row = readonly [string, string];
+/** An option that at least this many commands have, with the same description, is described only once. */
+const minCommandsPerSharedOption = 5;
 
 /** Renders docs/reference/cli.md. The output is already formatted the way oxfmt would format it. */
 export function renderReference(root: Command): string {
@@ -10,36 +11,64 @@ export function renderReference(root: Command): string {
     commands: subcommandsOf(root).filter((command) => command.helpGroup() === heading),
   }));
   const index = groups.map(({ title, commands }) => `- ${title}: ${commands.map(formatLink).join(', ')}`);
+  const sharedItems = findSharedOptions(root).map(formatOption);
   const blocks = [
     '# CLI reference',
     '<!-- Generated from the commands in apps/cli by `npm run generate -- cli`. Do not edit. -->',
-    'This page lists every `cg` command, as shown by `cg COMMAND --help`. For an introduction, see the [command line guide](../guides/command-line.md).',
+    'This page lists every `cg` command, as shown by `cg COMMAND --help`. Arguments are listed in their order, as `<required>` or `[optional]`. For an introduction, see the [command line guide](../guides/command-line.md).',
     index.join('\n'),
     '## Global options',
-    formatTable(['Option', 'Description'], root.options.map(optionRow)),
+    root.options.map(formatOption).join('\n'),
     ...notesOf(root),
-    ...groups.flatMap(({ title, commands }) => [`## ${title}`, ...commands.flatMap((each) => renderCommand(each, 3))]),
+    '## Shared options',
+    'Many commands take some of these options, and name them under _Shared_.',
+    sharedItems.join('\n'),
+    ...groups.flatMap(({ title, commands }) => [
+      `## ${title}`,
+      ...commands.flatMap((command) => renderCommand(command, 3, sharedItems)),
+    ]),
   ];
   return `${blocks.join('\n\n')}\n`;
 }
 
-function renderCommand(command: Command, level: number): string[] {
-  const { registeredArguments, options } = command;
+/** A flag such as `--yes` has several meanings, of which only the most common one is shared. */
+function findSharedOptions(root: Command): Option[] {
+  const options = descendantsOf(root).flatMap((command) => command.options);
+  return [...Map.groupBy(options, ({ flags }) => flags).values()].flatMap((sameFlag) => {
+    const meanings = [...Map.groupBy(sameFlag, formatOption).values()];
+    const [mostCommon = []] = meanings.toSorted((a, b) => b.length - a.length);
+    return mostCommon.length >= minCommandsPerSharedOption ? mostCommon.slice(0, 1) : [];
+  });
+}
+
+function renderCommand(command: Command, level: number, sharedItems: readonly string[]): string[] {
   const subcommands = subcommandsOf(command);
-  const isGroup = subcommands.length > 0 && options.length === 0;
+  const isGroup = subcommands.length > 0 && command.options.length === 0;
   const aliases = command.aliases().map((alias) => `\`${alias}\``);
   return [
     `${'#'.repeat(level)} ${pathOf(command)}`,
     `${formatProse(command.description())}.${aliases.length > 0 ? ` Alias: ${aliases.join(', ')}.` : ''}`,
-    formatCode('text', [`${pathOf(command)} ${command.usage()}`]),
-    ...(registeredArguments.length > 0 ? [formatTable(['Argument', 'Description'], argumentRows(command))] : []),
-    ...(options.length > 0 ? [formatTable(['Option', 'Description'], options.map(optionRow))] : []),
+    ...renderParameters(command, sharedItems),
     ...notesOf(command),
     // A group's examples only repeat those of its subcommands.
-    ...(isGroup ? [] : ['Examples:', formatCode('sh', getExamples(command))]),
-    ...subcommands.flatMap((subcommand) => renderCommand(subcommand, level + 1)),
+    ...(isGroup ? [] : [['```sh', ...getExamples(command), '```'].join('\n')]),
+    ...subcommands.flatMap((subcommand) => renderCommand(subcommand, level + 1, sharedItems)),
   ];
 }
+
+function renderParameters(command: Command, sharedItems: readonly string[]): string[] {
+  const isShared = (option: Option): boolean => sharedItems.includes(formatOption(option));
+  const sharedFlags = command.options.filter(isShared).map((option) => `\`${option.long}\``);
+  const items = [
+    ...command.registeredArguments.map(formatArgument),
+    ...command.options.filter((option) => !isShared(option)).map(formatOption),
+    ...(sharedFlags.length > 0 ? [`- [Shared](#shared-options): ${sharedFlags.join(', ')}`] : []),
+  ];
+  return items.length > 0 ? [items.join('\n')] : [];
+}
+
+const descendantsOf = (command: Command): Command[] =>
+  subcommandsOf(command).flatMap((subcommand) => [subcommand, ...descendantsOf(subcommand)]);
 
 const subcommandsOf = (command: Command): Command[] =>
   command
@@ -58,10 +87,12 @@ function notesOf(command: Command): string[] {
   return notes.trim() === '' ? [] : [formatProse(notes.trim().replaceAll('\n', ' '))];
 }
 
-const argumentRows = (command: Command): Row[] =>
-  command.registeredArguments.map((argument) => [`\`${argument.name()}\``, describeParameter(argument)]);
+function formatArgument(argument: Argument): string {
+  const name = argument.name() + (argument.variadic ? '...' : '');
+  return `- \`${argument.required ? `<${name}>` : `[${name}]`}\`: ${describeParameter(argument)}`;
+}
 
-const optionRow = (option: Option): Row => [`\`${option.flags}\``, describeParameter(option)];
+const formatOption = (option: Option): string => `- \`${option.flags}\`: ${describeParameter(option)}`;
 
 function describeParameter({
   description,
@@ -81,15 +112,3 @@ const formatProse = (text: string): string =>
   text.replace(/(?<![\w-])(?:--[a-z][a-z-]*|\$[A-Z]+|[A-Z]+(?:_[A-Z]+)+)/g, '`$&`');
 
 const formatLink = (command: Command): string => `[\`${command.name()}\`](#${pathOf(command).replaceAll(' ', '-')})`;
-
-const formatCode = (language: string, lines: readonly string[]): string =>
-  [`\`\`\`${language}`, ...lines, '```'].join('\n');
-
-function formatTable(header: Row, rows: readonly Row[]): string {
-  const widthOf = (column: 0 | 1): number => Math.max(...[header, ...rows].map((row) => row[column].length));
-  const [leftWidth, rightWidth] = [widthOf(0), widthOf(1)];
-  const separatorRow: Row = ['-'.repeat(leftWidth), '-'.repeat(rightWidth)];
-  return [header, separatorRow, ...rows]
-    .map(([name, text]) => `| ${name.padEnd(leftWidth)} | ${text.padEnd(rightWidth)} |`)
-    .join('\n');
-}
