@@ -14,7 +14,7 @@ interface Project {
   readonly isProtected: boolean;
 }
 
-describe('the company of examples/company, and the jobs in docs/admin/company.md', () => {
+describe('the company of examples/company, and its everyday jobs', () => {
   const script = resolve('examples/company/set-up.sh');
   let world: World;
   let shell: CommandLine;
