@@ -1,7 +1,7 @@
 import type { WebhookProgress } from './commands/record-webhook-progress.command';
 import { retryDelayMs, disableAfterMs, isAccepted, isGone, isResponse, prunedResult } from './retries.rules';
 import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
-import type { EventBatch } from './project-events';
+import type { EventBatch } from './events/event-batch';
 import type { WebhookEvent } from './webhook-message';
 import { deliveryTypeOf, messageKeyOf } from './webhook-message';
 import type { WebhookSenderEntity } from './webhook-sender.entity';

@@ -2,28 +2,28 @@ import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { Deadline } from '../../common/deadline';
 import { History } from '../../storage/consensus/history';
+import type { EventBatch, EventRange } from './events/event-batch';
+import { readProjectEvents } from './events/project-events';
 import { mergeEvents } from './merge-events';
-import type { EventBatch, EventRange } from './project-events';
-import { readProjectEvents, suspectsOwnerSql } from './project-events';
 import type { WebhookEvent } from './webhook-message';
 import { eventFor, parseDeliveryType, subjectIdOf } from './webhook-message';
 import type { WebhookScope } from './webhook-scope.rules';
 
 const timeoutMs = 10_000;
 
-/** Finds the projects with new events in a single query, because most have none. */
+/** Matches the row `h` if it belongs to the range's project, or to a consumer of one of its shared configs. */
+const isOfProjectOrConsumerSql = `(h.project_id = ranges.project_id OR (
+  SELECT true FROM config_revisions WHERE project_id = h.project_id AND source_project_id = ranges.project_id LIMIT 1))`;
+
+/** Finds the projects that may have new events in a single query, because most have none. */
 const projectsWithEventsSql = `
   SELECT ordinal FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS ranges (project_id, after, ordinal)
   WHERE EXISTS (SELECT FROM config_revisions r WHERE r.project_id = ranges.project_id AND r.mod_index > ranges.after)
     OR EXISTS (SELECT FROM audit_records a WHERE a.project_id = ranges.project_id AND a.index > ranges.after)
     OR EXISTS (SELECT FROM request_events e WHERE e.project_id = ranges.project_id AND e.index > ranges.after)
     OR EXISTS (SELECT FROM rollout_events o WHERE o.project_id = ranges.project_id AND o.index > ranges.after)
-    OR EXISTS (
-      SELECT FROM health_events h
-      WHERE h.index > ranges.after AND (h.project_id = ranges.project_id OR ${suspectsOwnerSql('ranges.project_id', 'suspects')}))
-    OR EXISTS (
-      SELECT FROM restart_stops h
-      WHERE h.index > ranges.after AND (h.project_id = ranges.project_id OR ${suspectsOwnerSql('ranges.project_id', 'changes')}))`;
+    OR EXISTS (SELECT FROM health_events h WHERE h.index > ranges.after AND ${isOfProjectOrConsumerSql})
+    OR EXISTS (SELECT FROM restart_stops h WHERE h.index > ranges.after AND ${isOfProjectOrConsumerSql})`;
 
 /** A purged environment has no row in the state, but its last events may still need to be delivered. */
 const removedEnvironmentsSql = `

@@ -1,3 +1,4 @@
+// The queries group by log index, because one changeset can span several of the projects.
 import type { EntityManager } from 'typeorm';
 import { maxEarlyVersion } from '../../content/configs/history/config-audit-lookup';
 import type { IndexBounds } from '../../storage/consensus/record-lists';
@@ -8,69 +9,6 @@ export interface ChangeLocation {
   readonly projectId: string | null;
 }
 
-/** Scans each project's index backwards from its newest change. */
-const newestPerProjectSql = `SELECT project.id AS "projectId", newest.mod_index AS index FROM unnest($1::text[]) AS project(id), LATERAL (
-    SELECT mod_index FROM config_revisions WHERE project_id = project.id AND mod_index > $2 AND mod_index < $3
-      GROUP BY mod_index ORDER BY mod_index DESC LIMIT $4
-  ) AS newest`;
-
-/** Groups by log index, because one changeset can span several of the projects. */
-const newestOverallSql = `SELECT min("projectId") AS "projectId", index FROM (${newestPerProjectSql}) AS candidates
-  GROUP BY index ORDER BY index DESC LIMIT $4`;
-
-/**
- * Queries the audit log because revisions are not indexed by user. The subqueries avoid `EXISTS`, which would allow
- * PostgreSQL to scan all revisions first.
- */
-const newestByActorSql = `SELECT project_id AS "projectId", index FROM audit_records
-  WHERE actor_id = $5 AND index > $2 AND index < $3 AND outcome = 'applied' AND (
-    (project_id = ANY ($1) AND (
-      SELECT true FROM config_revisions AS revisions
-        WHERE revisions.project_id = audit_records.project_id AND revisions.mod_index = audit_records.index LIMIT 1)) OR
-    (project_id IS NULL AND (
-      SELECT true FROM changeset_items AS items
-        WHERE items.index = audit_records.index AND items.project_id = ANY ($1) LIMIT 1)))
-  ORDER BY index DESC LIMIT $4`;
-
-/** The system publishes a rollout for its author, so the audit record does not name the author. */
-const newestRolloutsByActorSql = `SELECT project.id AS "projectId", newest.index FROM unnest($1::text[]) AS project(id), LATERAL (
-    SELECT index FROM rollout_events AS events
-      WHERE project_id = project.id AND index > $2 AND index < $3 AND type = 'finished' AND $5 = (
-        SELECT created_by FROM config_revisions WHERE project_id = project.id AND mod_index = events.index LIMIT 1)
-      ORDER BY index DESC LIMIT $4
-  ) AS newest`;
-
-/** The audit record of a copy's change names the owner's project, so the consumer's own records lack it. */
-const newestCopiesByActorSql = `SELECT min(project.id) AS "projectId", newest.mod_index AS index FROM unnest($1::text[]) AS project(id), LATERAL (
-    SELECT mod_index FROM config_revisions
-      WHERE project_id = project.id AND source_project_id IS NOT NULL AND mod_index > $2 AND mod_index < $3 AND created_by = $5
-      GROUP BY mod_index ORDER BY mod_index DESC LIMIT $4
-  ) AS newest
-  GROUP BY newest.mod_index ORDER BY newest.mod_index DESC LIMIT $4`;
-
-const revisionsOfKeySql = `SELECT mod_index FROM config_revisions
-  WHERE project_id = project.id AND key = $5 AND mod_index > $2 AND mod_index < $3 AND ($6::text IS NULL OR created_by = $6)`;
-
-/** Early and later versions of a config are in different indexes. */
-const newestByKeySql = `SELECT min(project.id) AS "projectId", newest.mod_index AS index FROM unnest($1::text[]) AS project(id), LATERAL (
-    (${revisionsOfKeySql} AND version > ${maxEarlyVersion} ORDER BY mod_index DESC LIMIT $4)
-    UNION ALL
-    (${revisionsOfKeySql} AND version <= ${maxEarlyVersion} ORDER BY version DESC LIMIT $4)
-  ) AS newest
-  GROUP BY newest.mod_index ORDER BY newest.mod_index DESC LIMIT $4`;
-
-/** $1 projects, $2 their log indexes, $3 key or null, $4 user or null, $5 limit. */
-const knownChangesSql = `SELECT min(change.project_id) AS "projectId", change.index
-  FROM unnest($1::text[], $2::bigint[]) AS change(project_id, index)
-  WHERE (SELECT true FROM config_revisions WHERE project_id = change.project_id AND mod_index = change.index
-    AND ($3::text IS NULL OR key = $3) AND ($4::text IS NULL OR created_by = $4) LIMIT 1)
-  GROUP BY change.index ORDER BY change.index DESC LIMIT $5`;
-
-interface Row {
-  readonly projectId: string | null;
-  readonly index: string;
-}
-
 export interface ChangeFilter {
   readonly projectIds: readonly string[];
   readonly range: IndexBounds;
@@ -79,40 +17,23 @@ export interface ChangeFilter {
   readonly key?: string | undefined;
 }
 
+interface Row {
+  readonly projectId: string | null;
+  readonly index: string;
+}
+
+const toLocations = (rows: readonly Row[]): readonly ChangeLocation[] =>
+  rows.map(({ projectId, index }) => ({ projectId, index: Number(index) }));
+
 /** Returns the most recent changes in the given projects, newest first. */
 export async function findNewestChanges(
   transaction: EntityManager,
-  { projectIds, range: { after, below }, limit, actorId, key }: ChangeFilter,
+  filter: ChangeFilter,
 ): Promise<readonly ChangeLocation[]> {
-  const find = async (
-    sql: string,
-    ids: readonly string[],
-    ...extraParameters: readonly unknown[]
-  ): Promise<ChangeLocation[]> => {
-    const rows = await transaction.query<Row[]>(sql, [ids, after, below, ...extraParameters]);
-    return rows.map(({ projectId, index }) => ({ projectId, index: Number(index) })).sort((a, b) => b.index - a.index);
-  };
-  if (projectIds.length === 0) return [];
-  if (key !== undefined) return find(newestByKeySql, projectIds, limit, key, actorId ?? null);
-  if (actorId !== undefined) {
-    const direct = await find(newestByActorSql, projectIds, limit, actorId);
-    const rolledOut = await find(newestRolloutsByActorSql, projectIds, limit, actorId);
-    const copied = await find(newestCopiesByActorSql, projectIds, limit, actorId);
-    // A change that is found both in its source and in a copy keeps the location of the source.
-    const byIndex = new Map([...copied, ...direct, ...rolledOut].map((location) => [location.index, location]));
-    return [...byIndex.values()].sort((a, b) => b.index - a.index).slice(0, limit);
-  }
-  let candidateIds = projectIds;
-  if (projectIds.length > limit) {
-    // Narrow the search to the projects that were changed most recently.
-    const latest = await find(newestPerProjectSql, projectIds, 1);
-    const oldestIndex =
-      latest.filter(({ index }, position) => index !== latest[position - 1]?.index).at(limit - 1)?.index ?? 0;
-    candidateIds = latest.flatMap(({ projectId, index }) =>
-      projectId !== null && index >= oldestIndex ? [projectId] : [],
-    );
-  }
-  return find(newestOverallSql, candidateIds, limit);
+  if (filter.projectIds.length === 0) return [];
+  if (filter.key !== undefined) return await findByKey(transaction, filter);
+  if (filter.actorId !== undefined) return await findByActor(transaction, filter);
+  return await findUnfiltered(transaction, filter);
 }
 
 /** Like `findNewestChanges`, among changes whose projects are known. It reads nothing from other projects. */
@@ -122,7 +43,121 @@ export async function findChangesAt(
   { range: { after, below }, limit, actorId, key }: Omit<ChangeFilter, 'projectIds'>,
 ): Promise<readonly ChangeLocation[]> {
   const inRange = changes.filter(({ index }) => index > after && index < below);
-  const columns = [inRange.map(({ projectId }) => projectId), inRange.map(({ index }) => index)];
-  const rows = await transaction.query<Row[]>(knownChangesSql, [...columns, key ?? null, actorId ?? null, limit]);
-  return rows.map(({ projectId, index }) => ({ projectId, index: Number(index) }));
+  const projectIds = inRange.map(({ projectId }) => projectId);
+  const indexes = inRange.map(({ index }) => index);
+  const rows = await transaction.sql<Row[]>`
+    SELECT min(change.project_id) AS "projectId", change.index
+    FROM unnest(${projectIds}::text[], ${indexes}::bigint[]) AS change(project_id, index)
+    WHERE (
+      SELECT true FROM config_revisions WHERE project_id = change.project_id AND mod_index = change.index
+        AND (${key === undefined} OR key = ${key ?? null})
+        AND (${actorId === undefined} OR created_by = ${actorId ?? null})
+      LIMIT 1)
+    GROUP BY change.index ORDER BY change.index DESC LIMIT ${limit}`;
+  return toLocations(rows);
 }
+
+/** Scans each project's index backwards from its newest change. */
+async function findUnfiltered(transaction: EntityManager, filter: ChangeFilter): Promise<readonly ChangeLocation[]> {
+  const { range, limit } = filter;
+  const projectIds =
+    filter.projectIds.length > limit ? await findRecentlyChangedProjects(transaction, filter) : filter.projectIds;
+  const rows = await transaction.sql<Row[]>`
+    SELECT min(project.id) AS "projectId", newest.mod_index AS index
+    FROM unnest(${projectIds}::text[]) AS project(id), LATERAL (
+      SELECT mod_index FROM config_revisions
+      WHERE project_id = project.id AND mod_index > ${range.after} AND mod_index < ${range.below}
+      GROUP BY mod_index ORDER BY mod_index DESC LIMIT ${limit}
+    ) AS newest
+    GROUP BY newest.mod_index ORDER BY newest.mod_index DESC LIMIT ${limit}`;
+  return toLocations(rows);
+}
+
+/** Ranks the projects by their newest change. Only the first `limit` ranks can contribute to the result. */
+async function findRecentlyChangedProjects(
+  transaction: EntityManager,
+  { projectIds, range, limit }: ChangeFilter,
+): Promise<readonly string[]> {
+  const rows = await transaction.sql<{ id: string }[]>`
+    SELECT id FROM (
+      SELECT project.id, dense_rank() OVER (ORDER BY newest.mod_index DESC) AS rank
+      FROM unnest(${projectIds}::text[]) AS project(id), LATERAL (
+        SELECT mod_index FROM config_revisions
+        WHERE project_id = project.id AND mod_index > ${range.after} AND mod_index < ${range.below}
+        ORDER BY mod_index DESC LIMIT 1
+      ) AS newest
+    ) AS ranked WHERE rank <= ${limit}`;
+  return rows.map(({ id }) => id);
+}
+
+/** Early and later versions of a config are in different indexes, which PostgreSQL uses only for a literal version. */
+async function findByKey(
+  transaction: EntityManager,
+  { projectIds, range, limit, key, actorId }: ChangeFilter,
+): Promise<readonly ChangeLocation[]> {
+  const literalMaxEarlyVersion = (): string => String(maxEarlyVersion);
+  const rows = await transaction.sql<Row[]>`
+    SELECT min(project.id) AS "projectId", newest.mod_index AS index
+    FROM unnest(${projectIds}::text[]) AS project(id), LATERAL (
+      WITH matching AS NOT MATERIALIZED (
+        SELECT mod_index, version FROM config_revisions
+        WHERE project_id = project.id AND key = ${key} AND mod_index > ${range.after} AND mod_index < ${range.below}
+          AND (${actorId === undefined} OR created_by = ${actorId ?? null})
+      )
+      (SELECT mod_index FROM matching WHERE version > ${literalMaxEarlyVersion} ORDER BY mod_index DESC LIMIT ${limit})
+      UNION ALL
+      (SELECT mod_index FROM matching WHERE version <= ${literalMaxEarlyVersion} ORDER BY version DESC LIMIT ${limit})
+    ) AS newest
+    GROUP BY newest.mod_index ORDER BY newest.mod_index DESC LIMIT ${limit}`;
+  return toLocations(rows);
+}
+
+async function findByActor(transaction: EntityManager, filter: ChangeFilter): Promise<readonly ChangeLocation[]> {
+  const direct = await findAuditedByActor(transaction, filter);
+  const rolledOut = await findRolledOutByActor(transaction, filter);
+  const copied = await findCopiedByActor(transaction, filter);
+  // A change that is found both in its source and in a copy keeps the location of the source.
+  const locations = toLocations([...copied, ...direct, ...rolledOut]);
+  const byIndex = new Map(locations.map((location) => [location.index, location]));
+  return [...byIndex.values()].sort((a, b) => b.index - a.index).slice(0, filter.limit);
+}
+
+/**
+ * Queries the audit log because revisions are not indexed by user. The subqueries avoid `EXISTS`, which would allow
+ * PostgreSQL to scan all revisions first.
+ */
+const findAuditedByActor = (transaction: EntityManager, { projectIds, range, limit, actorId }: ChangeFilter) =>
+  transaction.sql<Row[]>`
+    SELECT project_id AS "projectId", index FROM audit_records
+    WHERE actor_id = ${actorId} AND index > ${range.after} AND index < ${range.below} AND outcome = 'applied' AND (
+      (project_id = ANY (${projectIds}) AND (
+        SELECT true FROM config_revisions AS revisions
+        WHERE revisions.project_id = audit_records.project_id AND revisions.mod_index = audit_records.index LIMIT 1))
+      OR (project_id IS NULL AND (
+        SELECT true FROM changeset_items AS items
+        WHERE items.index = audit_records.index AND items.project_id = ANY (${projectIds}) LIMIT 1)))
+    ORDER BY index DESC LIMIT ${limit}`;
+
+/** The system publishes a rollout for its author, so the audit record does not name the author. */
+const findRolledOutByActor = (transaction: EntityManager, { projectIds, range, limit, actorId }: ChangeFilter) =>
+  transaction.sql<Row[]>`
+    SELECT project.id AS "projectId", newest.index
+    FROM unnest(${projectIds}::text[]) AS project(id), LATERAL (
+      SELECT index FROM rollout_events AS events
+      WHERE project_id = project.id AND index > ${range.after} AND index < ${range.below} AND type = 'finished'
+        AND ${actorId} = (
+          SELECT created_by FROM config_revisions WHERE project_id = project.id AND mod_index = events.index LIMIT 1)
+      ORDER BY index DESC LIMIT ${limit}
+    ) AS newest`;
+
+/** The audit record of a copy's change names the owner's project, so the consumer's own records lack it. */
+const findCopiedByActor = (transaction: EntityManager, { projectIds, range, limit, actorId }: ChangeFilter) =>
+  transaction.sql<Row[]>`
+    SELECT min(project.id) AS "projectId", newest.mod_index AS index
+    FROM unnest(${projectIds}::text[]) AS project(id), LATERAL (
+      SELECT mod_index FROM config_revisions
+      WHERE project_id = project.id AND source_project_id IS NOT NULL AND created_by = ${actorId}
+        AND mod_index > ${range.after} AND mod_index < ${range.below}
+      GROUP BY mod_index ORDER BY mod_index DESC LIMIT ${limit}
+    ) AS newest
+    GROUP BY newest.mod_index ORDER BY newest.mod_index DESC LIMIT ${limit}`;
