@@ -15,7 +15,7 @@ import {
   printOutcomes,
   shareStep,
 } from './pair-report';
-import type { Pair, Pairing, Party } from './pairs';
+import type { Pair, Pairing, LinkEnd } from './pairs';
 import { createStatusLookup, lacksConfig, lacksRole, linkPath, sharePath } from './shares';
 
 export interface Connection {
@@ -72,7 +72,7 @@ async function withoutMissingSources({ api, out }: Context, { key, pairing }: Co
   const { pairs, isProposed } = pairing;
   if (!isProposed) return pairs;
   const owners = new Map(pairs.map(({ owner }) => [owner.id, owner]));
-  const skipped: Party[] = [];
+  const skipped: LinkEnd[] = [];
   for (const owner of owners.values()) if (await lacksConfig(api, key, owner)) skipped.push(owner);
   if (skipped.length === owners.size) return pairs;
   for (const { label } of skipped) out.message(`Skipped ${label}, which has no config ${key}.`);
@@ -102,7 +102,7 @@ async function advance(
 }
 
 /** Returns the reason if the server refuses the step, so that the other pairs can go on. */
-async function attempt(project: Party, step: () => Promise<unknown>): Promise<string | undefined> {
+async function attempt(project: LinkEnd, step: () => Promise<unknown>): Promise<string | undefined> {
   try {
     await step();
     return undefined;

@@ -1,13 +1,14 @@
+// `cg link`. An owner project shares a config with a consumer project. When the consumer links it, the consumer gets a
+// read-only copy that follows the owner's. Each environment shares and links separately.
 import type { Command } from 'commander';
-import { isId } from '../../api/api';
 import { requireKey } from '../../api/config-path';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { formatTime } from '../../terminal/time-arguments';
-import { type Context, defineCommand, defineGroup, withContext } from '../shared/command';
+import { defineCommand, defineGroup, withContext } from '../shared/command';
 import { ownerOf } from '../shared/linked-configs';
-import { type Connection, connectPairs } from './connect-pairs';
-import { type Side, mergePairings, pairUp, sideOf } from './pairs';
-import { type Family, PartyFinder, isNamedBy, loadFamily, toParty, toSide } from './parties';
+import { connectPairs } from './connect-pairs';
+import { loadProjectTree, toLinkEnd } from './link-ends';
+import { pairConsumers } from './pair-consumers';
 import { finishRemoval, removeCopies } from './remove-copies';
 import { describeHidden, linkPath, listLinks } from './shares';
 import { acceptOption } from '../shared/risky-changes';
@@ -22,7 +23,7 @@ const listCommand = (): Command =>
     .argument('[key]', 'Only this config')
     .action(
       withContext(async (context, key: string | undefined) => {
-        const consumer = await loadFamily(context, await context.currentProject());
+        const consumer = await loadProjectTree(context, await context.currentProject());
         const listing = await listLinks(context, consumer, key && requireKey(key));
         context.out.message(describeHidden(listing));
         if (listing.items.length === 0)
@@ -55,45 +56,6 @@ const addCommand = (): Command =>
       }),
     );
 
-type OwnerPairing = Pick<Connection, 'pairing' | 'hiddenOwner'>;
-
-/** `--project` may be a pattern, which can also match the owner. */
-async function pairConsumers(context: Context, key: string, ownerName: string): Promise<OwnerPairing> {
-  const finder = await PartyFinder.load(context);
-  const ownerProject = await finder.findProject(ownerName);
-  const visibleOwner = ownerProject && !isId(ownerName) ? toSide(await finder.familyOf(ownerProject)) : undefined;
-  const pairWithOwner = async (consumer: Family): Promise<OwnerPairing> => {
-    if (visibleOwner) return { pairing: pairUp(visibleOwner, toSide(consumer)) };
-    if (ownerProject) return { pairing: pairUp(sideOf(finder.findById(ownerName)), sideOf(consumer.project)) };
-    return pairWithHiddenOwner(context, key, consumer, ownerName);
-  };
-  const matches = finder.findByPattern(context.projectFlag);
-  if (!matches) return pairWithOwner(await loadFamily(context, await context.currentProject()));
-  const results: OwnerPairing[] = [];
-  for (const match of matches) results.push(await pairWithOwner(await finder.familyOf(match)));
-  const merged = mergePairings(results.map(({ pairing }) => pairing));
-  const pairs = merged.pairs.filter(({ owner, consumer }) => owner.id !== consumer.id);
-  return { ...results[0], pairing: { ...merged, pairs, isProposed: true } };
-}
-
-/** Without a role in the owner, the user knows its environments only from the shares that they have made. */
-async function pairWithHiddenOwner(
-  context: Context,
-  key: string,
-  consumer: Family,
-  name: string,
-): Promise<OwnerPairing> {
-  const links = await listLinks(context, consumer, key);
-  const offers = links.items.filter(({ source }) => isNamedBy(name, source)).map(({ source }) => toParty(source));
-  if (isId(name)) {
-    const source = offers[0] ?? { id: name, label: name, environment: null };
-    return { pairing: pairUp(sideOf(source), sideOf(consumer.project)) };
-  }
-  const named = offers.find(({ label }) => label === name);
-  const owner: Side = named ? sideOf(named) : { parties: offers, hasEnvironments: true };
-  return { pairing: pairUp(owner, toSide(consumer)), hiddenOwner: name };
-}
-
 interface RemoveOptions {
   readonly yes?: true;
   readonly emergency?: string;
@@ -115,13 +77,13 @@ const removeCommand = (): Command =>
     .action(
       withContext(async (context, key: string, options: RemoveOptions) => {
         const { out } = context;
-        const family = await loadFamily(context, await context.currentProject());
-        const listing = await listLinks(context, family, requireKey(key));
+        const tree = await loadProjectTree(context, await context.currentProject());
+        const listing = await listLinks(context, tree, requireKey(key));
         const removals = listing.items
           .filter(({ isLinked }) => isLinked)
-          .map(({ source, consumer }) => ({ key, owner: toParty(source), consumer, path: linkPath(key, consumer) }));
-        if (removals.length === 0) out.message(`${key} is not linked in ${family.project.label}.`);
-        const isExpanded = removals.some(({ consumer }) => consumer.id !== family.project.id);
+          .map(({ source, consumer }) => ({ key, owner: toLinkEnd(source), consumer, path: linkPath(key, consumer) }));
+        if (removals.length === 0) out.message(`${key} is not linked in ${tree.project.label}.`);
+        const isExpanded = removals.some(({ consumer }) => consumer.id !== tree.project.id);
         const { removed, failures } = await removeCopies(context, removals, { ...options, isExpanded });
         for (const { owner, consumer } of removed)
           out.message(

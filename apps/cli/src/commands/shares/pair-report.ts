@@ -3,7 +3,7 @@ import { formatCount } from '@config-guardian/values';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { hangingIndent } from '../../terminal/terminal-text';
 import type { Output } from '../shared/output';
-import type { Pair, Party } from './pairs';
+import type { Pair, LinkEnd } from './pairs';
 import type { PairState } from './shares';
 
 export interface Outcome extends Pair {
@@ -22,7 +22,7 @@ interface Step {
 }
 
 /** Both commands name the other end by its ID, because their user may have no role there. */
-export const shareStep = (key: string, ownerLabel: string, consumer: Party): Step => ({
+export const shareStep = (key: string, ownerLabel: string, consumer: LinkEnd): Step => ({
   project: ownerLabel,
   command: `cg share add ${key} ${consumer.id} -p ${quoteForShell(ownerLabel)} --no-link`,
 });
@@ -90,15 +90,15 @@ const describeOutcome = ({ consumer, problem, steps = [] }: Outcome): readonly s
 export function describeUnpaired(
   key: string,
   hiddenOwner: string | undefined,
-  consumers: readonly Party[],
+  consumers: readonly LinkEnd[],
 ): readonly string[] {
   const [first, ...others] = consumers;
-  const describe = (consumer: Party): readonly string[] => describeMissingSource(key, hiddenOwner, consumer);
+  const describe = (consumer: LinkEnd): readonly string[] => describeMissingSource(key, hiddenOwner, consumer);
   if (!first || consumers.length <= maxRepeatedProblems) return consumers.flatMap(describe);
   return [...describe(first), `  The same applies to ${others.map(({ label }) => label).join(', ')}.`];
 }
 
-function describeMissingSource(key: string, hiddenOwner: string | undefined, consumer: Party): readonly string[] {
+function describeMissingSource(key: string, hiddenOwner: string | undefined, consumer: LinkEnd): readonly string[] {
   if (hiddenOwner === undefined)
     return hangingIndent([
       `${consumer.label}: You can see no source in an environment of the same name.`,

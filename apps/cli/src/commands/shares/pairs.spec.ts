@@ -1,11 +1,11 @@
-import { type Side, mergePairings, pairUp, sideOf } from './pairs';
+import { type Candidates, mergePairings, pairUp, onlyCandidate } from './pairs';
 
 /** `shop:a,b` is a project with two environments, `shop/a` one environment, and `shop` a project without any. */
-function side(text: string): Side {
+function candidates(text: string): Candidates {
   const [label = '', environments] = text.split(':');
-  if (!environments) return sideOf({ id: label, label, environment: label.split('/')[1] ?? null });
-  const parties = environments.split(',').flatMap((name) => side(`${label}/${name}`).parties);
-  return { parties, hasEnvironments: true };
+  if (!environments) return onlyCandidate({ id: label, label, environment: label.split('/')[1] ?? null });
+  const ends = environments.split(',').flatMap((name) => candidates(`${label}/${name}`).ends);
+  return { ends, hasEnvironments: true };
 }
 
 it.each([
@@ -19,7 +19,7 @@ it.each([
   ['kafka/live', 'shop/prod', ['kafka/live shop/prod'], [], false],
   ['kafka', 'shop', ['kafka shop'], [], false],
 ])('pairs the owner %s with the consumer %s', (owner, consumer, pairs, unpaired, isProposed) => {
-  const pairing = pairUp(side(owner), side(consumer));
+  const pairing = pairUp(candidates(owner), candidates(consumer));
   expect({
     pairs: pairing.pairs.map((pair) => `${pair.owner.label} ${pair.consumer.label}`),
     unpaired: pairing.unpaired.map(({ label }) => label),
@@ -28,6 +28,8 @@ it.each([
 });
 
 it('pairs a consumer once if it is named twice', () => {
-  const pairings = ['shop:prod', 'shop/prod', 'shop/prod'].map((name) => pairUp(side('kafka/live'), side(name)));
+  const pairings = ['shop:prod', 'shop/prod', 'shop/prod'].map((name) =>
+    pairUp(candidates('kafka/live'), candidates(name)),
+  );
   expect(mergePairings(pairings)).toMatchObject({ pairs: [{ consumer: { label: 'shop/prod' } }], unpaired: [] });
 });

@@ -6,8 +6,16 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import { type Context, defineCommand, defineGroup, withContext } from '../shared/command';
 import { listSecrets } from '../shared/secrets';
 import { connectPairs } from './connect-pairs';
-import { type Pairing, mergePairings, pairUp, sideOf } from './pairs';
-import { type Family, PartyFinder, isNamedBy, loadFamily, membersOf, toParty, toSide } from './parties';
+import { type Pairing, mergePairings, pairUp, onlyCandidate } from './pairs';
+import {
+  type ProjectTree,
+  ProjectFinder,
+  isNamedBy,
+  loadProjectTree,
+  projectsOf,
+  toLinkEnd,
+  candidatesOf,
+} from './link-ends';
 import { type Removal, finishRemoval, removeCopies } from './remove-copies';
 import { consumerOf, describeHidden, listShares, sharePath } from './shares';
 import { acceptOption } from '../shared/risky-changes';
@@ -27,7 +35,7 @@ const listCommand = (): Command =>
     .argument('[key]', 'Only this config')
     .action(
       withContext(async (context, key: string | undefined) => {
-        const owner = await loadFamily(context, await context.currentProject());
+        const owner = await loadProjectTree(context, await context.currentProject());
         const listing = await listShares(context, owner, key && requireKey(key));
         context.out.message(describeHidden(listing));
         if (listing.items.length === 0)
@@ -35,7 +43,7 @@ const listCommand = (): Command =>
         context.out.list(listing.items, {
           KEY: (share) => share.key,
           OWNER: (share) => share.owner.label,
-          CONSUMER: (share) => `${toParty(consumerOf(share)).label}${share.isConsumerDeleted ? ' (deleted)' : ''}`,
+          CONSUMER: (share) => `${toLinkEnd(consumerOf(share)).label}${share.isConsumerDeleted ? ' (deleted)' : ''}`,
           STATE: ({ isLinked }) => (isLinked ? 'linked' : 'shared'),
         });
       }),
@@ -67,8 +75,8 @@ const addCommand = (): Command =>
     .action(
       withContext(async (context, key: string, names: readonly string[], { link, yes }: AddOptions) => {
         requireKey(key);
-        const owner = await loadFamily(context, await context.currentProject());
-        const finder = await PartyFinder.load(context);
+        const owner = await loadProjectTree(context, await context.currentProject());
+        const finder = await ProjectFinder.load(context);
         const pairings: Pairing[] = [];
         for (const name of names) pairings.push(await pairWithConsumer(finder, owner, name));
         const goal = link ? 'linked' : 'shared';
@@ -82,19 +90,19 @@ const addCommand = (): Command =>
       }),
     );
 
-async function pairWithConsumer(finder: PartyFinder, owner: Family, name: string): Promise<Pairing> {
-  if (isId(name)) return pairUp(sideOf(owner.project), sideOf(finder.findById(name)));
+async function pairWithConsumer(finder: ProjectFinder, owner: ProjectTree, name: string): Promise<Pairing> {
+  if (isId(name)) return pairUp(onlyCandidate(owner.project), onlyCandidate(finder.findById(name)));
   const matches = finder.findByPattern(name);
   if (matches) {
-    const ownIds = membersOf(owner).map(({ id }) => id);
+    const ownIds = projectsOf(owner).map(({ id }) => id);
     const pairings: Pairing[] = [];
     for (const match of matches.filter(({ id }) => !ownIds.includes(id)))
-      pairings.push(pairUp(toSide(owner), toSide(await finder.familyOf(match))));
+      pairings.push(pairUp(candidatesOf(owner), candidatesOf(await finder.treeOf(match))));
     if (pairings.length === 0) abortCommand('failed', `Nothing was changed: only the owner matches "${name}".`);
     return { ...mergePairings(pairings), isProposed: true };
   }
   const project = await finder.findProject(name);
-  if (project) return pairUp(toSide(owner), toSide(await finder.familyOf(project)));
+  if (project) return pairUp(candidatesOf(owner), candidatesOf(await finder.treeOf(project)));
   return abortCommand('failed', [
     `Nothing was changed: project "${name}" was not found, or you have no role in it.`,
     `Its admin can print the command for you: cg link add KEY ${quoteForShell(owner.project.label)}`,
@@ -119,13 +127,13 @@ async function removeShares(
   { yes }: { readonly yes?: true },
 ): Promise<void> {
   const { out } = context;
-  const family = await loadFamily(context, await context.currentProject());
-  const listing = await listShares(context, family, requireKey(key));
-  let finder: PartyFinder | undefined;
+  const tree = await loadProjectTree(context, await context.currentProject());
+  const listing = await listShares(context, tree, requireKey(key));
+  let finder: ProjectFinder | undefined;
   for (const name of names) {
     if (listing.items.some((share) => isNamedBy(name, consumerOf(share)))) continue;
-    const description = `${family.project.label} does not share ${key} with ${name}`;
-    finder ??= await PartyFinder.load(context);
+    const description = `${tree.project.label} does not share ${key} with ${name}`;
+    finder ??= await ProjectFinder.load(context);
     // A misspelled name must not look like access that was revoked.
     if (!isId(name) && !(await finder.findProject(name)))
       abortCommand(
@@ -137,7 +145,7 @@ async function removeShares(
   const removals = listing.items
     .filter((share) => names.some((name) => isNamedBy(name, consumerOf(share))))
     .map((share): Removal => {
-      const pair = { owner: share.owner, consumer: toParty(consumerOf(share)) };
+      const pair = { owner: share.owner, consumer: toLinkEnd(consumerOf(share)) };
       return { key, ...pair, path: sharePath(key, pair) };
     });
   const isExpanded = removals.some(({ consumer }) => !names.includes(consumer.label) && !names.includes(consumer.id));

@@ -3,11 +3,11 @@ import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Context } from '../shared/command';
-import type { Pair, Party } from './pairs';
-import { type Family, membersOf } from './parties';
+import type { Pair, LinkEnd } from './pairs';
+import { type ProjectTree, projectsOf } from './link-ends';
 
-export type Share = ApiSchemas['ShareDto'] & { readonly owner: Party };
-export type Link = ApiSchemas['LinkDto'] & { readonly consumer: Party };
+export type Share = ApiSchemas['ShareDto'] & { readonly owner: LinkEnd };
+export type Link = ApiSchemas['LinkDto'] & { readonly consumer: LinkEnd };
 
 /** A deleted consumer keeps its copy, and so must be found under the name that it had. */
 export const consumerOf = ({ consumer, deletedConsumer }: Share): Share['consumer'] => deletedConsumer ?? consumer;
@@ -15,7 +15,7 @@ export const consumerOf = ({ consumer, deletedConsumer }: Share): Share['consume
 export const sharePath = (key: string, { owner, consumer }: Pair): string =>
   `/v1/projects/${owner.id}/shares/${encodeURIComponent(key)}/${consumer.id}`;
 
-export const linkPath = (key: string, consumer: Party): string =>
+export const linkPath = (key: string, consumer: LinkEnd): string =>
   `/v1/projects/${consumer.id}/links/${encodeURIComponent(key)}`;
 
 export const lacksRole = (error: unknown): boolean => error instanceof ApiError && error.code === 'project-not-found';
@@ -23,7 +23,7 @@ export const lacksRole = (error: unknown): boolean => error instanceof ApiError 
 /** Returns undefined if the user has no role in the project. */
 async function listIn<Item>(
   api: Api,
-  { id }: Party,
+  { id }: LinkEnd,
   kind: 'shares' | 'links',
   key: string | undefined,
 ): Promise<readonly Item[] | undefined> {
@@ -36,30 +36,30 @@ async function listIn<Item>(
 export interface Listing<Item> {
   readonly items: readonly Item[];
   /** The environments that could not be read. */
-  readonly hidden: readonly Party[];
+  readonly hidden: readonly LinkEnd[];
 }
 
-async function listInFamily<Item>(
-  family: Family,
-  list: (party: Party) => Promise<readonly Item[] | undefined>,
+async function listInTree<Item>(
+  tree: ProjectTree,
+  list: (end: LinkEnd) => Promise<readonly Item[] | undefined>,
 ): Promise<Listing<Item>> {
   const items: Item[] = [];
-  const hidden: Party[] = [];
-  for (const party of membersOf(family)) {
-    const listed = await list(party);
-    if (!listed) hidden.push(party);
+  const hidden: LinkEnd[] = [];
+  for (const end of projectsOf(tree)) {
+    const listed = await list(end);
+    if (!listed) hidden.push(end);
     for (const item of listed ?? []) items.push(item);
   }
   return { items, hidden };
 }
 
-export const listShares = ({ api }: Context, family: Family, key: string | undefined): Promise<Listing<Share>> =>
-  listInFamily(family, async (owner) =>
+export const listShares = ({ api }: Context, tree: ProjectTree, key: string | undefined): Promise<Listing<Share>> =>
+  listInTree(tree, async (owner) =>
     (await listIn<ApiSchemas['ShareDto']>(api, owner, 'shares', key))?.map((share) => ({ ...share, owner })),
   );
 
-export const listLinks = ({ api }: Context, family: Family, key: string | undefined): Promise<Listing<Link>> =>
-  listInFamily(family, async (consumer) =>
+export const listLinks = ({ api }: Context, tree: ProjectTree, key: string | undefined): Promise<Listing<Link>> =>
+  listInTree(tree, async (consumer) =>
     (await listIn<ApiSchemas['LinkDto']>(api, consumer, 'links', key))?.map((link) => ({ ...link, consumer })),
   );
 
@@ -90,7 +90,7 @@ export function createStatusLookup(api: Api, key: string): (pair: Pair) => Promi
 }
 
 /** Returns false if the user cannot tell, because they have no role in the project. */
-export const lacksConfig = (api: Api, key: string, { id }: Party): Promise<boolean> =>
+export const lacksConfig = (api: Api, key: string, { id }: LinkEnd): Promise<boolean> =>
   api.get(`/v1/projects/${id}/configs/${encodeURIComponent(key)}`).then(
     () => false,
     (error: unknown) => {

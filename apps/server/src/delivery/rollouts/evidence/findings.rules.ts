@@ -1,23 +1,16 @@
-// Turns a rollout's totals into one row for each app and signal, and labels the rows that stand out. These labels only
-// inform the user. The halting rule, in ../rule/verdict.rules.ts, decides whether a stage waits or halts. The inputs:
-// - The tally has the total counts that each app has reported (tally.rules.ts).
-// - `Progress` is the rollout's stored state, and `AppProgress` that of one app (../rule/progress.rules.ts).
-// - Scorecards are the halting rule's state: one for each signal of an app, or of a part of it such as a zone
-//   (../../judging/scorecard.rules.ts).
+// A finding says that a signal of an app stands out during a rollout. Findings never make a stage wait or halt: the
+// halting rule in ../rule/verdict.rules.ts decides that. They have two uses:
+// - The evidence shows them to the user.
+// - After a halt, recovery.rules.ts waits for each signal that a finding marks as harmed.
 //
 // A baseline is how a signal behaved before the change. `Work` is a `Count` with the seconds that it covers.
-import { groupBy } from '../../../common/group-by';
 import type { Count } from '../../instances/counters.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
-import { isSuspicious } from '../../judging/failures.rules';
-import type { Episode, Scorecard } from '../../judging/scorecard.rules';
+import type { Episode } from '../../judging/scorecard.rules';
 import { isFailureSignal, kindOf, signalRules } from '../../judging/signals.rules';
-import type { SignalBaseline, SignalKind, Work } from '../../judging/signals.rules';
+import type { SignalBaseline, Work } from '../../judging/signals.rules';
 import type { SignalAtFailure } from '../../judging/streak.rules';
-import { signalsIn, sumWork } from '../../judging/work.rules';
-import { findBlindSpots } from '../rule/coverage.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
-import type { AppTally, Tally } from './tally.rules';
 
 /**
  * - `worse`: the holders do badly, and the controls do not.
@@ -28,6 +21,7 @@ import type { AppTally, Tally } from './tally.rules';
 export const findings = ['worse', 'failing-anyway', 'ignored'] as const;
 export type Finding = (typeof findings)[number];
 
+/** The counts of one signal of one app. */
 export interface Row<Counts extends Count = Count> {
   readonly app: string;
   readonly signal: string;
@@ -44,16 +38,6 @@ export interface Row<Counts extends Count = Count> {
   readonly hasStoppedWorking?: boolean | undefined;
 }
 
-interface RankedRow {
-  readonly row: Row<Work>;
-  /** The index among the rows of its app, in `kindOrder`. The first is the app's main signal. */
-  readonly indexInApp: number;
-  readonly hasAppReadChange: boolean;
-}
-
-const maxRows = 100;
-/** The signals that best describe an app's work come first. */
-const kindOrder: readonly SignalKind[] = ['responses', 'outcomes', 'latency', 'refusals', 'calls', 'probes', 'stalls'];
 /** Fewer unexpected failures than this can happen by chance. */
 const minExcessFailures = 3;
 const frequentFailureShare = 0.1;
@@ -65,72 +49,13 @@ export const isHarmed = ({ finding }: Row): boolean => finding === 'worse' || fi
 /** Returns the share of bad events. For latency, `bad` is the total time, so this is the mean. */
 export const shareOf = ({ all, bad }: Count): number => (all > 0 ? bad / all : 0);
 
-/** Returns the rows in order of importance: findings, then the main signal of each app, then the others. */
-export function toRows(tally: Tally, rollout: Progress, scorecards: readonly Scorecard[]): readonly Row<Work>[] {
-  const scorecardsByApp = groupBy(scorecards, ({ app }) => app);
-  const ranked = tally.apps.flatMap((totals) => {
-    const app = rollout.apps.find((other) => other.app === totals.app);
-    if (!app) return [];
-    const rows = toAppRows(totals, rollout, app, scorecardsByApp.get(app.app) ?? []);
-    return rows.map((row, indexInApp) => ({ row, indexInApp, hasAppReadChange: app.isRead === true }));
-  });
-  return ranked
-    .sort(byImportance)
-    .slice(0, maxRows)
-    .map(({ row }) => row);
-}
-
-/** Returns a labeled row for each signal that has data, in `kindOrder`. */
-function toAppRows(
-  totals: AppTally,
-  rollout: Progress,
-  app: AppProgress,
-  scorecards: readonly Scorecard[],
-): readonly Row<Work>[] {
-  const { hasStoppedWorking } = findBlindSpots({ rollout, app }, scorecards);
-  const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, { trial: rollout, app }));
-  return signalsIn([totals.with, totals.without])
-    .toSorted(byKindOrder)
-    .map((signal) => toUnlabeledRow(totals, signal))
-    .filter(hasData)
-    .map((row) => {
-      // An episode has the counts since the suspected failure began.
-      const episode = suspicious.find(({ signal }) => signal === row.signal)?.episode;
-      return { ...row, finding: findingOf(row, rollout, app, episode), inFailure: episode?.with, hasStoppedWorking };
-    });
-}
-
-const toUnlabeledRow = (totals: AppTally, signal: string): Row<Work> => ({
-  app: totals.app,
-  signal,
-  with: sumWork(signal, [totals.with]),
-  without: sumWork(signal, [totals.without]),
-  before: sumWork(signal, [totals.before]),
-});
-
-const hasData = (row: Row): boolean => row.with.all + row.without.all + row.before.all > 0;
-
-const byKindOrder = (a: string, b: string): number => kindOrder.indexOf(kindOf(a)) - kindOrder.indexOf(kindOf(b));
-
-function byImportance(a: RankedRow, b: RankedRow): number {
-  const urgentFirst = urgencyOf(b.row) - urgencyOf(a.row);
-  const mainSignalsFirst = a.indexInApp - b.indexInApp;
-  const readersFirst = Number(b.hasAppReadChange) - Number(a.hasAppReadChange);
-  return urgentFirst || mainSignalsFirst || readersFirst;
-}
-
-function urgencyOf({ finding }: Row): number {
-  if (finding === 'worse') return 2;
-  return finding === 'failing-anyway' ? 1 : 0;
-}
-
 /**
  * Labels a row in one of three cases:
  * 1. The halting rule suspects the signal.
  * 2. The totals are clearly worse than the baseline, but the rule, which takes several reports, has not reacted yet.
  * 3. Failures are frequent, but the baseline allows them.
  */
-function findingOf(
+export function findingOf(
   row: Row<Work>,
   rollout: Progress,
   app: AppProgress,

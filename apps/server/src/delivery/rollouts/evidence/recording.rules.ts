@@ -11,7 +11,7 @@ import type { Work } from '../../judging/signals.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { findSuspicious } from '../rule/failed-work.rules';
 import type { Progress } from '../rule/progress.rules';
-import { toRows } from './findings.rules';
+import { toRows } from './rows.rules';
 import type { Row } from './findings.rules';
 import { formerHolderTest } from './recovery-window.rules';
 import { newWatch, watchRecovery } from './recovery.rules';

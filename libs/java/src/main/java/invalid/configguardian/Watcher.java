@@ -7,17 +7,24 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keeps the values up to date: by streaming, or by polling where streams do not get through. Its
- * fields belong to one thread. Each kind of attempt returns the delay before the next attempt.
+ * Keeps the values up to date: by streaming, or by polling where {@link WatchMode} finds that
+ * streams do not get through. Its fields belong to one thread. Each kind of attempt returns the
+ * delay before the next attempt.
+ *
+ * <p>After a failure, it tries the next node immediately, and backs off once a round has tried all
+ * nodes. There are three exceptions:
+ *
+ * <ul>
+ *   <li>If the API key is rejected, it tries again after 30 to 60 seconds.
+ *   <li>After a 429, it waits for as long as the node asks.
+ *   <li>If a round fails and a node could not decrypt a secret, it reads the other configs from
+ *       that node.
+ * </ul>
  */
 final class Watcher {
-  /** After this time without a stream, the watcher polls. */
-  private static final long MAX_TIME_WITHOUT_STREAM_MS = 120_000;
-
   /** Values that no node has confirmed for this long mean an outage, and not just a failover. */
   private static final long OUTAGE_AFTER_MS = 60_000;
 
-  private static final long STREAM_RETRY_INTERVAL_MS = 300_000;
   private static final long MIN_STABLE_STREAM_MS = 10_000;
 
   /** A node that cannot decrypt a secret. */
@@ -32,18 +39,16 @@ final class Watcher {
   private final Reporters reporters;
   private final DefaultsCheck defaultsCheck;
   private final Backoff backoff;
+  private final WatchMode mode;
   private final Set<String> nodesRejectingKey = new HashSet<>();
 
-  private long lastStreamEventAtMs;
-  private long nextStreamAtMs;
+  /** The ETag of the last poll. It is dropped when the values or the API key change otherwise. */
   private Optional<String> etag = Optional.empty();
+
   private long outageLoggedAtMs = Published.NEVER_CONFIRMED;
 
   /** Whether the API key, a proxy or a secret was logged since a stream last worked. */
   private boolean hasWarned;
-
-  /** This distinguishes a proxy that blocks streams from an outage. */
-  private boolean hasPolled;
 
   // A round is one attempt at each node.
   private int failuresInRound;
@@ -56,7 +61,7 @@ final class Watcher {
     this.reporters = reporters;
     this.defaultsCheck = defaultsCheck;
     backoff = new Backoff(clock);
-    lastStreamEventAtMs = clock.nowMs();
+    mode = new WatchMode(clock);
     // A start without a node has logged the outage already.
     if (session.store.published().source() != Source.LIVE) {
       outageLoggedAtMs = clock.nowMs();
@@ -74,11 +79,8 @@ final class Watcher {
   }
 
   private long attempt() {
-    long nowMs = clock.nowMs();
     try {
-      boolean shouldPoll =
-          nowMs - lastStreamEventAtMs >= MAX_TIME_WITHOUT_STREAM_MS && nowMs < nextStreamAtMs;
-      return shouldPoll ? poll() : watch();
+      return mode.shouldPoll() ? poll() : watch();
     } catch (NodeException e) {
       return session.background.isStopped() ? 0 : handleFailure(e);
     } catch (RuntimeException | Error e) {
@@ -92,7 +94,7 @@ final class Watcher {
 
   private long watch() throws NodeException {
     long startedAtMs = clock.nowMs();
-    nextStreamAtMs = startedAtMs + STREAM_RETRY_INTERVAL_MS;
+    mode.onStreamAttempt();
     WatchStream stream = new WatchStream(session, reporters, () -> candidatesKnown.complete(null));
     WatchStream.Ending ending = stream.follow(this::onStreamEvent);
     if (session.background.isStopped()) {
@@ -113,8 +115,7 @@ final class Watcher {
   }
 
   private void onStreamEvent() {
-    lastStreamEventAtMs = clock.nowMs();
-    hasPolled = false;
+    mode.onStreamEvent();
     hasWarned = false;
     etag = Optional.empty();
     keylessNodeInRound = Optional.empty();
@@ -136,14 +137,11 @@ final class Watcher {
       reporters.applied().request();
     }
     var _ = defaultsCheck.checkPermitted();
-    if (hasPolled) {
+    mode.onSuccessfulPoll();
+    if (mode.areStreamsBlocked()) {
       warnOnceUntilStream(
           "Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead.");
-    } else {
-      // The outage may be over, so a stream gets another try.
-      nextStreamAtMs = 0;
     }
-    hasPolled = true;
     return clock.jitterMs(8000, 10_000);
   }
 
@@ -164,7 +162,7 @@ final class Watcher {
       keylessNodeInRound = Optional.of(new KeylessNode(node, failure.getMessage()));
     }
     if (failure.status == 0 || failure.isUndecryptable()) {
-      hasPolled = false;
+      mode.onOutage();
     }
     if (keylessNodeInRound.isEmpty()) {
       warnAboutOutage(failure.getMessage());

@@ -5,12 +5,12 @@ import { selectByPattern } from '../../api/project-pattern';
 import type { Context } from '../shared/command';
 import { type ConfigSource, ownerOf } from '../shared/linked-configs';
 import { environmentsBelow } from '../shared/sibling-environments';
-import { type Party, type Side, sideOf } from './pairs';
+import { type LinkEnd, type Candidates, onlyCandidate } from './pairs';
 
 /** The other end of a share, as the server lists it. */
 export type ListedProject = Omit<ConfigSource, 'version'>;
 
-export const toParty = (listed: ListedProject): Party => ({
+export const toLinkEnd = (listed: ListedProject): LinkEnd => ({
   id: listed.projectId,
   label: ownerOf(listed),
   environment: listed.environment,
@@ -20,17 +20,18 @@ export const toParty = (listed: ListedProject): Party => ({
 export const isNamedBy = (name: string, listed: ListedProject): boolean =>
   name === listed.projectId || name === listed.projectName || name === ownerOf(listed);
 
-export interface Family {
-  readonly project: Party;
-  readonly environments: readonly Party[];
+/** A project with its environments. An environment has none. */
+export interface ProjectTree {
+  readonly project: LinkEnd;
+  readonly environments: readonly LinkEnd[];
 }
 
-export async function loadFamily(context: Context, project: Project): Promise<Family> {
+export async function loadProjectTree(context: Context, project: Project): Promise<ProjectTree> {
   const label = await qualifiedName(context.api, project);
-  return toFamily(project, label, await environmentsBelow(context, project, {}));
+  return toProjectTree(project, label, await environmentsBelow(context, project, {}));
 }
 
-function toFamily(project: Project, label: string, environments: readonly Project[]): Family {
+function toProjectTree(project: Project, label: string, environments: readonly Project[]): ProjectTree {
   return {
     project: { id: project.id, label, environment: project.environment, isProtected: project.isProtected },
     environments: environments.map(({ id, name, isProtected }) => ({
@@ -42,14 +43,14 @@ function toFamily(project: Project, label: string, environments: readonly Projec
   };
 }
 
-export const membersOf = ({ project, environments }: Family): readonly Party[] => [project, ...environments];
+export const projectsOf = ({ project, environments }: ProjectTree): readonly LinkEnd[] => [project, ...environments];
 
 /** Services read the environments of a project that has any, so its base is not paired. */
-export const toSide = ({ project, environments }: Family): Side =>
-  environments.length === 0 ? sideOf(project) : { parties: environments, hasEnvironments: true };
+export const candidatesOf = ({ project, environments }: ProjectTree): Candidates =>
+  environments.length === 0 ? onlyCandidate(project) : { ends: environments, hasEnvironments: true };
 
 /** Looks up any number of names in one list of the user's projects. */
-export class PartyFinder {
+export class ProjectFinder {
   /** By ID and by name. A name is ambiguous if it belongs to both a project and an environment. */
   readonly #projectsByName: ReadonlyMap<string, readonly Project[]>;
   readonly #environmentsByBaseId: ReadonlyMap<string | null, readonly Project[]>;
@@ -64,9 +65,9 @@ export class PartyFinder {
     this.#environmentsByBaseId = Map.groupBy(sorted, ({ parentId }) => parentId);
   }
 
-  static async load(context: Context): Promise<PartyFinder> {
+  static async load(context: Context): Promise<ProjectFinder> {
     const { isAdmin } = await context.api.get<ApiSchemas['MeDto']>('/v1/auth/me');
-    return new PartyFinder(context, await listVisibleProjects(context.api), isAdmin);
+    return new ProjectFinder(context, await listVisibleProjects(context.api), isAdmin);
   }
 
   /** Returns undefined unless the user has a role in a project with this name or ID. */
@@ -82,16 +83,16 @@ export class PartyFinder {
   }
 
   /** An ID needs no role in the project. */
-  findById(id: string): Party {
+  findById(id: string): LinkEnd {
     const [project] = this.#projectsByName.get(id) ?? [];
     if (!project) return { id, label: id, environment: null };
     return { id, label: labelOf(project), environment: project.environment, isProtected: project.isProtected };
   }
 
   /** The admin of a base project can also see its environments in which they have no role. Only a request lists those. */
-  async familyOf(project: Project): Promise<Family> {
+  async treeOf(project: Project): Promise<ProjectTree> {
     const mayHaveUnlisted = project.hasEnvironments && project.myRole === 'admin' && !this.seesAllProjects;
-    if (mayHaveUnlisted) return loadFamily(this.context, project);
-    return toFamily(project, labelOf(project), this.#environmentsByBaseId.get(project.id) ?? []);
+    if (mayHaveUnlisted) return loadProjectTree(this.context, project);
+    return toProjectTree(project, labelOf(project), this.#environmentsByBaseId.get(project.id) ?? []);
   }
 }
