@@ -65,13 +65,12 @@ export default [
       '**/*.spec.tsx',
       // These parse frozen text that releases have stored.
       'apps/server/src/common/problems/released-messages.ts',
+      'apps/server/src/storage/audit/sentences/parse-summary.ts',
       'apps/cli/src/commands/gitops/git/commit-notes.ts',
       // These match errors of Node, OpenSSL, PostgreSQL and Redis.
       'apps/server/src/storage/{database,redis}/**',
       'apps/server/src/**/{fetch-backup,key-pair,unreadable-requests}.ts',
       'apps/cli/src/**/{listener,send-request}.ts',
-      // Stored audit summaries are hashed, so they are never reworded.
-      'apps/server/src/storage/audit/sentences/parse-summary.ts',
       // These only shorten a message for display.
       'apps/cli/src/api/policy-errors.ts',
       'apps/console/src/api/import.ts',

@@ -6874,7 +6874,7 @@ paths:
         - Authentication
   /v1/auth/exchange:
     post:
-      description: Returns tokens for the user who authorized the login. Poll this endpoint until the user has entered the code, or call it once the browser has returned `answer`.
+      description: Returns tokens for the user who authorized the login. Poll this endpoint until the user has entered the code, or call it once the browser has returned `answer`. To name your machine in the list of sessions, send its percent-encoded name in the header `X-Machine-Name`.
       operationId: takeLogin
       parameters: []
       requestBody:
@@ -8833,7 +8833,7 @@ paths:
         - Users
   /v1/auth/login:
     post:
-      description: Exchanges an email address and password for an access token and a refresh token. Failed attempts are rate limited per account, per IP address, and per combination of the two.
+      description: Exchanges an email address and password for an access token and a refresh token. Failed attempts are rate limited per account, per IP address, and per combination of the two. To name your machine in the list of sessions, send its percent-encoded name in the header `X-Machine-Name`.
       operationId: login
       parameters: []
       requestBody:
@@ -20299,11 +20299,32 @@ components:
           type: string
           format: date-time
           description: When the session expires unless it is renewed.
+        kind:
+          type: string
+          enum:
+            - browser
+            - sso
+            - cli
+            - api
+          nullable: true
+          description: The console with a password (`browser`) or with SSO (`sso`), `cg` (`cli`), or another program (`api`). Null for a session that started before 0.10.0.
+        machine:
+          type: string
+          nullable: true
+          example: Firefox on Linux
+          description: The host name or the browser, as reported by the client. It is not verified.
+        lastUsedAt:
+          type: string
+          format: date-time
+          description: When the session last started or was renewed. A client renews it when its access token expires, so it may have been used for up to ACCESS_TOKEN_TTL after this time.
       required:
         - id
         - isCurrent
         - createdAt
         - expiresAt
+        - kind
+        - machine
+        - lastUsedAt
     PageOfSessionDto:
       type: object
       properties:

@@ -127,6 +127,7 @@ describe('SSO sign-in', () => {
     expectProblem(await world.as(previous, 'get', '/v1/auth/me'), 401, 'unauthenticated');
     const renamed = await world.as(current, 'patch', `/v1/users/${current.user?.id}`).send({ name: 'Ada' }).expect(200);
     expect(renamed.body.name).toBe('Ada');
+    expect((await world.as(current, 'get', '/v1/auth/sessions')).body.items).toMatchObject([{ kind: 'sso' }]);
     await world.as(current, 'post', '/v1/auth/sessions/end').send({}).expect(204);
     expectProblem(await world.as(current, 'get', '/v1/auth/me'), 401, 'unauthenticated');
     expect((await sso.sessionOf(browser)).user).toBeNull();

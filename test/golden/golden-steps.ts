@@ -74,6 +74,7 @@ import { backupTokenSteps, tokenRevocationSteps, tokenSteps } from './golden-tok
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
 import { auditTokenSteps, keepSteps } from './golden-keep-steps';
 import { renameSteps } from './golden-rename-steps';
+import { sessionClientSteps } from './golden-session-steps';
 import { shareSteps } from './golden-share-steps';
 import { sharedRolloutSteps } from './golden-shared-rollout-steps';
 
@@ -466,4 +467,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   step('erase-history', eraseProjectHistory, { projectId: 'purged', firstIndex: 1, lastIndex: 700 }, 'root'),
   ...lastGoodSteps,
   ...keyUseSteps,
+  ...sessionClientSteps,
 ];

@@ -7,9 +7,12 @@ import { noteFailedCheck } from '../../apps/server/src/access/sso/commands/note-
 import { refuseAccount } from '../../apps/server/src/access/sso/commands/refuse-account.command';
 import { renewAccount } from '../../apps/server/src/access/sso/commands/renew-account.command';
 import { resumeAccount } from '../../apps/server/src/access/sso/commands/resume-account.command';
-import { signIn } from '../../apps/server/src/access/sso/commands/sign-in.command';
+import { signIn, signInV2 } from '../../apps/server/src/access/sso/commands/sign-in.command';
 import { suspendAccount } from '../../apps/server/src/access/sso/commands/suspend-account.command';
-import { redeemLoginGrant } from '../../apps/server/src/access/cli-login/commands/redeem-login-grant.command';
+import {
+  redeemLoginGrant,
+  redeemLoginGrantV2,
+} from '../../apps/server/src/access/cli-login/commands/redeem-login-grant.command';
 import { loginGrants } from '../../apps/server/src/access/cli-login/login-grants.table';
 import { providerSessions } from '../../apps/server/src/access/sso/provider-sessions.table';
 import { revokeGroupRole } from '../../apps/server/src/access/projects/commands/revoke-group-role.command';
@@ -17,6 +20,8 @@ import { setGroupRole } from '../../apps/server/src/access/roles/commands/set-gr
 import { groupRoles } from '../../apps/server/src/access/roles/roles.table';
 import { accounts as accountRows } from '../../apps/server/src/access/users/accounts.table';
 import { unlinkUser } from '../../apps/server/src/access/users/commands/unlink-user.command';
+import { sessionKinds } from '../../apps/server/src/access/users/refresh-family.entity';
+import type { CommandDefinition } from '../../apps/server/src/storage/consensus/command';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';
@@ -73,22 +78,36 @@ function aGrant(context: GeneratorContext): { readonly code: string; readonly an
   return { code, answerHash: context.pick.chance(0.9) ? answerHash : 'a guess' };
 }
 
+/** Turns the generator of a command that starts a session into one for the version that stores its client. */
+export const withClient =
+  (command: object, generate: ProposalGenerator): ProposalGenerator =>
+  (context) => {
+    const client = { kind: context.pick.of(sessionKinds), machine: context.orNull(() => text(context.pick, 'host')) };
+    return { command: command as CommandDefinition, payload: { ...generate(context).payload, client } };
+  };
+
+const aRedemption = generatorFor(redeemLoginGrant, (context) => ({ ...aGrant(context), ...login(context) }));
+
 const rowConsumingGenerators: readonly ProposalGenerator[] = [
-  generatorFor(redeemLoginGrant, (context) => ({ ...aGrant(context), ...login(context) })),
+  aRedemption,
+  withClient(redeemLoginGrantV2, aRedemption),
   generatorFor(revokeGroupRole, aGroupRole),
 ];
 
+const aSignIn = generatorFor(signIn, (context) => ({
+  ...anAccount(context),
+  email: text(context.pick, 'mail'),
+  name: context.orNull(() => text(context.pick, 'name')),
+  ...providerClaims(context),
+  ...login(context),
+  token: context.orNull(() => context.newId('sealed')),
+  newUserId: context.newId('user'),
+  newPasswordHash: context.pick.chance(0.9) ? context.newId('hash') : null,
+}));
+
 export const accountGenerators: readonly ProposalGenerator[] = [
-  generatorFor(signIn, (context) => ({
-    ...anAccount(context),
-    email: text(context.pick, 'mail'),
-    name: context.orNull(() => text(context.pick, 'name')),
-    ...providerClaims(context),
-    ...login(context),
-    token: context.orNull(() => context.newId('sealed')),
-    newUserId: context.newId('user'),
-    newPasswordHash: context.pick.chance(0.9) ? context.newId('hash') : null,
-  })),
+  aSignIn,
+  withClient(signInV2, aSignIn),
   generatorFor(linkAccount, (context) => {
     const userId = context.userId();
     const hashes = { checkedPasswordHash: context.passwordHash(userId), nextPasswordHash: context.newId('hash') };

@@ -1,5 +1,5 @@
 import { anyJsonSchemaId } from '@config-guardian/values';
-import { beginSession } from '../../apps/server/src/access/auth/commands/begin-session.command';
+import { beginSession, beginSessionV2 } from '../../apps/server/src/access/auth/commands/begin-session.command';
 import { endSession } from '../../apps/server/src/access/auth/commands/end-session.command';
 import { purgeExpiredSessions } from '../../apps/server/src/access/auth/commands/purge-expired-sessions.command';
 import { renewSession } from '../../apps/server/src/access/auth/commands/renew-session.command';
@@ -55,7 +55,7 @@ import {
 import { resetPassword } from '../../apps/server/src/access/users/commands/reset-password.command';
 import { restoreUser } from '../../apps/server/src/access/users/commands/restore-user.command';
 import { updateUser } from '../../apps/server/src/access/users/commands/update-user.command';
-import { accountGenerators, frequentAccountGenerators } from './account-generators';
+import { accountGenerators, frequentAccountGenerators, withClient } from './account-generators';
 import { frequentChangeRequestGenerators, changeRequestGenerators } from './change-request-generators';
 import { clusterGenerators } from './cluster-generators';
 import type { GeneratorContext } from './generator-context';
@@ -74,6 +74,17 @@ import { delegationGenerators } from './delegation-generators';
 import { frequentWebhookGenerators, webhookGenerators } from './webhook-generators';
 
 const apiKeyFields = (context: GeneratorContext) => ({ apiKeyHash: context.newId('key'), apiKeyHint: 'hint' });
+
+const aLogin = generatorFor(beginSession, (context) => {
+  const userId = context.userId();
+  const session = {
+    familyId: context.newId('family'),
+    userId,
+    tokenHash: context.newId('token'),
+    ttlMs: context.pick.below(20_000),
+  };
+  return { ...session, checkedPasswordHash: context.passwordHash(userId) };
+});
 
 const users: readonly ProposalGenerator[] = [
   ...[createFirstAdmin, createErasableFirstAdmin].map((command) =>
@@ -114,16 +125,8 @@ const users: readonly ProposalGenerator[] = [
     ifMatch: context.ifMatch('users'),
     passwordHash: context.newId('hash'),
   })),
-  generatorFor(beginSession, (context) => {
-    const userId = context.userId();
-    const session = {
-      familyId: context.newId('family'),
-      userId,
-      tokenHash: context.newId('token'),
-      ttlMs: context.pick.below(20_000),
-    };
-    return { ...session, checkedPasswordHash: context.passwordHash(userId) };
-  }),
+  aLogin,
+  withClient(beginSessionV2, aLogin),
   generatorFor(renewSession, (context) => {
     const familyId = context.familyId();
     const renewal = { familyId, nextHash: context.newId('token'), ttlMs: context.pick.below(20_000) };

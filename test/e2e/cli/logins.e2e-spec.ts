@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { CommandLine, like } from '../../support/cli/command-line';
 import { sharedWorld } from '../../support/runner/shared-node';
@@ -29,6 +30,8 @@ describe('a session', () => {
     expect(statSync(loginsFile()).mode & 0o777).toBe(0o600);
     expect(readFileSync(loginsFile(), 'utf8')).not.toContain(ada.password);
     expect(await shell.cg('whoami')).toEqual({ code: 0, out: `${ada.email} on ${world.url}\n`, err: '' });
+    const { body } = await world.as(ada, 'get', '/v1/auth/sessions').expect(200);
+    expect(body.items).toContainEqual(expect.objectContaining({ kind: 'cli', machine: hostname() }));
     const { refreshToken } = JSON.parse(readFileSync(loginsFile(), 'utf8')).default;
     expect(await shell.with({ CG_URL: world.url, CG_TOKEN: ada.accessToken }, '', 'logout')).toMatchObject({
       code: 0,

@@ -69,7 +69,15 @@ describe("a user's sessions", () => {
     const both = [...body.items, ...next.body.items] as { id: string; isCurrent: boolean }[];
     expect(new Set(both.map(({ id }) => id)).size).toBe(2);
     expect(both.map(({ isCurrent }) => isCurrent).sort()).toEqual([false, true]);
-    for (const session of both) expect(Object.keys(session)).toEqual(['id', 'isCurrent', 'createdAt', 'expiresAt']);
+    const fields = ['id', 'isCurrent', 'createdAt', 'expiresAt', 'kind', 'machine', 'lastUsedAt'];
+    for (const session of both) expect(Object.keys(session)).toEqual(fields);
+  });
+
+  it('were last used when they were renewed', async () => {
+    const user = await world.aUser();
+    await world.http('post', '/v1/auth/refresh').send({ refreshToken: user.refreshToken }).expect(200);
+    const { body } = await world.asAdmin('get', '/v1/audit?command=session.renew&limit=1').expect(200);
+    expect(await listSessions(user)).toMatchObject([{ kind: 'api', machine: null, lastUsedAt: body.items[0].at }]);
   });
 
   it('can be ended individually or all at once, with the password', async () => {

@@ -85,6 +85,8 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
     expect(callbackPage).toEqual({ status: 200, page: like(/You are logged in. You can close this tab./) });
     expect(await result).toMatchObject(loggedIn());
     unused.destroy();
+    const { body } = await world.as(ada, 'get', '/v1/auth/sessions').expect(200);
+    expect(body.items).toContainEqual(expect.objectContaining({ kind: 'cli', machine: hostname() }));
     expect(await shell.cg('whoami')).toEqual({ code: 0, out: `${ada.email} on ${world.url}\n`, err: '' });
   });
 

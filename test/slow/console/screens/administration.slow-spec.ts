@@ -139,6 +139,7 @@ describeConsole('administration in the console', () => {
     await visitor.signIn(member, '/account');
     const isActive = async (session: Session): Promise<boolean> =>
       (await world.as(session, 'get', '/v1/auth/me')).status === 200;
+    await visitorPage.getByRole('row', { name: /^Browser \(Chrome on \w+\) this browser/ }).waitFor();
     // The first row is this browser, which has no Revoke button.
     await visitorPage.getByRole('table').first().getByRole('button', { name: 'Revoke', exact: true }).click();
     await visitorPage.getByLabel('Your password', { exact: true }).fill(member.password);

@@ -1,4 +1,3 @@
-import { hostname } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
 import { createHash, randomBytes } from 'node:crypto';
 import type { ApiSchemas } from '../../api/api-schemas';
@@ -11,6 +10,7 @@ import { abortCommand } from '../../terminal/command-error';
 import type { TokenPair } from '../../api/access';
 import { listenForCallback } from './callback-listener';
 import { openBrowser } from './browser';
+import { machineHeader, machineName } from './machine-name';
 
 export interface NewLogin {
   readonly email: string;
@@ -83,7 +83,7 @@ class LoginAttempt {
 
   /** Returns the URL of the console's approval page. */
   approvalUrl(params: Readonly<Record<string, string>>): string {
-    const machine = hostname().slice(0, 200) || 'unnamed machine';
+    const machine = machineName();
     return `${this.server.url}/console/cg?${new URLSearchParams({ ...params, machine }).toString()}`;
   }
 
@@ -110,7 +110,7 @@ class LoginAttempt {
 
   async #exchange(callbackCode?: string): Promise<NewLogin | undefined> {
     const body = JSON.stringify({ secret: this.#secret, answer: callbackCode });
-    const request = { method: 'POST', path: '/v1/auth/exchange', body, timeoutMs: 30_000 };
+    const request = { method: 'POST', path: '/v1/auth/exchange', headers: machineHeader(), body, timeoutMs: 30_000 };
     const response = await sendRequest(this.server, request);
     if (response.status === 200) {
       const tokens = parseTokens<ApiSchemas['LoggedInDto']>(response, this.server.url);

@@ -9,6 +9,7 @@ import { promptFor, readLine } from '../../terminal/prompt';
 import { hasBrowser } from './browser';
 import type { NewLogin } from './browser-login';
 import { logInWithBrowser } from './browser-login';
+import { machineHeader } from './machine-name';
 
 interface Options {
   readonly email?: string;
@@ -72,7 +73,8 @@ async function logInWithPassword(server: Server, options: Options): Promise<NewL
     ? readLine()
     : promptFor('Password', { option: '--password-stdin', isSecret: true }));
   const body = JSON.stringify({ email, password });
-  const response = await sendRequest(server, { method: 'POST', path: '/v1/auth/login', body, timeoutMs: 30_000 });
+  const request = { method: 'POST', path: '/v1/auth/login', headers: machineHeader(), body, timeoutMs: 30_000 };
+  const response = await sendRequest(server, request);
   return { email, tokens: parseTokens(response, server.url) };
 }
 

@@ -19,12 +19,18 @@ import { RevokeTokensCheckbox } from './revoke-tokens-checkbox';
 import { Tokens } from './tokens';
 import { useChange } from '../../ui/use-change';
 import { ErrorAlert } from '../../ui/error-alert';
+import { UserText } from '../../ui/user-text';
 import { Form } from '../../ui/form';
 
 type Session = ApiSchemas['SessionDto'];
 
-/** The session to revoke, or all sessions if there is no ID. */
-type Revocation = { readonly sessionId?: string; readonly createdAt?: string };
+/** The session to revoke, or all sessions if there is none. */
+type Revocation = { readonly session?: Session };
+
+const kindLabels = { browser: 'Browser', sso: 'Browser with SSO', cli: 'cg', api: 'API client' } as const;
+
+const describeSession = ({ kind, machine }: Session): string =>
+  `${kind ? kindLabels[kind] : 'Unknown client'}${machine ? ` (${machine})` : ''}`;
 
 const compareCurrentFirst = (a: Session, b: Session): number =>
   Number(b.isCurrent) - Number(a.isCurrent) || b.createdAt.localeCompare(a.createdAt);
@@ -51,23 +57,22 @@ export function AccountScreen() {
     >
       <QueryView query={list}>
         {(items) => (
-          <Table columns={['Signed in', 'Expires']} hasActions>
-            {items.toSorted(compareCurrentFirst).map(({ id, isCurrent, createdAt, expiresAt }) => (
-              <tr key={id}>
+          <Table columns={['Session', 'Last used', 'Signed in', 'Expires']} hasActions>
+            {items.toSorted(compareCurrentFirst).map((session) => (
+              <tr key={session.id}>
                 <td>
-                  <RelativeTime time={createdAt} /> {isCurrent && <span className="tag">this browser</span>}
+                  <UserText>{describeSession(session)}</UserText>{' '}
+                  {session.isCurrent && <span className="tag">this browser</span>}
+                </td>
+                <td data-label="Last used">{session.isCurrent ? 'now' : <RelativeTime time={session.lastUsedAt} />}</td>
+                <td data-label="Signed in">
+                  <RelativeTime time={session.createdAt} />
                 </td>
                 <td data-label="Expires">
-                  <RelativeTime time={expiresAt} />
+                  <RelativeTime time={session.expiresAt} />
                 </td>
                 <td className="col-narrow">
-                  {!isCurrent && (
-                    <RowButton
-                      label="Revoke"
-
-                      onClick={() => setRevocation({ sessionId: id, createdAt })}
-                    />
-                  )}
+                  {!session.isCurrent && <RowButton label="Revoke" onClick={() => setRevocation({ session })} />}
                 </td>
               </tr>
             ))}
@@ -96,14 +101,14 @@ function useIsSsoUser(): boolean {
 
 function RevokeSessionsDialog({ revocation, onClose }: { revocation: Revocation; onClose: () => void }) {
   const [currentPassword, setCurrentPassword] = useInputState('');
-  const { sessionId, createdAt } = revocation;
-  const isAll = sessionId === undefined;
+  const { session } = revocation;
+  const isAll = session === undefined;
   const isSsoUser = useIsSsoUser();
   const revoke = useAction({
     mutationFn: async () => {
       await dataOf(
         api.POST('/v1/auth/sessions/end', {
-          body: { ...(!isSsoUser && { currentPassword }), ...(sessionId && { sessionId }) },
+          body: { ...(!isSsoUser && { currentPassword }), ...(session && { sessionId: session.id }) },
         }),
       );
       if (isAll) return login.signOut();
@@ -121,9 +126,10 @@ function RevokeSessionsDialog({ revocation, onClose }: { revocation: Revocation;
       onClose={onClose}
     >
       <p>
-        {createdAt ? (
+        {session ? (
           <>
-            The session that started <RelativeTime time={createdAt} /> will be signed out.
+            <UserText>{describeSession(session)}</UserText>, signed in <RelativeTime time={session.createdAt} />, will
+            be signed out.
           </>
         ) : (
           'You will have to sign in again in every browser, including this one.'

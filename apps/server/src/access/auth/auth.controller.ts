@@ -1,9 +1,9 @@
-import { Body, Controller, HttpCode, Post } from '@nestjs/common';
+import { Body, Controller, HttpCode, Post, Req } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiResponse, ApiTags } from '@nestjs/swagger';
 import { Created } from '../../common/http/response.interceptor';
 import { Writes } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
-import type { RequestContext } from '../../common/http/request-context';
+import type { ContextRequest, RequestContext } from '../../common/http/request-context';
 import { Executes, Public } from '../../storage/consensus/access.decorators';
 import { createErasableUser } from '../users/commands/create-user.command';
 import { CreateUserDto, UserDto } from '../users/users.dto';
@@ -11,6 +11,7 @@ import { UsersService } from '../users/users.service';
 import { CredentialProblems, NoStore } from './auth.docs';
 import { LoggedInDto, LoginDto, RefreshTokenDto, TokenPairDto } from './auth.dto';
 import { AuthService } from './auth.service';
+import { describeProgram, machineHeaderDocs } from './session-client';
 
 @ApiTags('Authentication')
 @Controller('v1/auth')
@@ -29,12 +30,12 @@ export class AuthController {
     summary: 'Log in',
     description:
       'Exchanges an email address and password for an access token and a refresh token. Failed attempts are rate ' +
-      'limited per account, per IP address, and per combination of the two.',
+      `limited per account, per IP address, and per combination of the two. ${machineHeaderDocs}`,
   })
   @ApiResponse({ status: 200, type: LoggedInDto, description: 'OK' })
   @CredentialProblems('invalid-credentials', 'forbidden')
-  login(@Body() dto: LoginDto, @Ctx() context: RequestContext) {
-    return this.auth.login(dto, context);
+  login(@Body() dto: LoginDto, @Req() { context, headers }: ContextRequest) {
+    return this.auth.login(dto, context, describeProgram(headers));
   }
 
   @Post('refresh')

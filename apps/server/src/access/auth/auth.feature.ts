@@ -1,5 +1,5 @@
 import type { Feature } from '../../storage/consensus/command.registry';
-import { beginSession } from './commands/begin-session.command';
+import { beginSession, beginSessionV2 } from './commands/begin-session.command';
 import { endSession } from './commands/end-session.command';
 import { purgeExpiredSessions } from './commands/purge-expired-sessions.command';
 import { renewSession } from './commands/renew-session.command';
@@ -9,7 +9,7 @@ import { renewSession } from './commands/renew-session.command';
  * end their sessions.
  */
 export const authFeature: Feature = {
-  commands: [beginSession, renewSession, endSession, purgeExpiredSessions],
+  commands: [beginSession, beginSessionV2, renewSession, endSession, purgeExpiredSessions],
   tags: { Authentication: 'Log in, refresh tokens and log out.' },
   module: async () => (await import('./auth.module.js')).AuthModule,
 };

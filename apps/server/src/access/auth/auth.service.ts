@@ -18,13 +18,14 @@ import type { UserEntity } from '../users/user.entity';
 import { users } from '../users/users.table';
 import { AccessTokens } from './access-tokens';
 import type { LoggedInDto, LoginDto, TokenPairDto } from './auth.dto';
-import { beginSession } from './commands/begin-session.command';
+import { beginSessionV2 } from './commands/begin-session.command';
 import { endSession } from './commands/end-session.command';
 import { renewSession } from './commands/renew-session.command';
 import { CredentialCheck } from '../users/credential-check';
 import { requireOwnCertificate } from './own-certificate';
 import type { RefreshToken } from './refresh-token';
 import { mintRefreshToken, parseRefreshToken } from './refresh-token';
+import type { SessionClient } from './session-client.rules';
 
 /** A refresh token sent by a client, and the stored session (token family) that it belongs to. */
 interface PresentedToken {
@@ -55,7 +56,11 @@ export class AuthService {
     this.#loginLimit = limits.perMinute('login', settings.rateLimitAdmin);
   }
 
-  async login({ email, password }: LoginDto, context: RequestContext): Promise<LoggedInDto> {
+  async login(
+    { email, password }: LoginDto,
+    context: RequestContext,
+    client: SessionClient = { kind: 'api', machine: null },
+  ): Promise<LoggedInDto> {
     await this.consensus.barrier(linearizable, context.deadline);
     // Checked first, so that another user's certificate cannot be used to guess the password.
     requireOwnCertificate(context, normalizeEmail(email));
@@ -67,7 +72,7 @@ export class AuthService {
     const { familyId, tokenHash } = token;
     const ttlMs = sessionTtlMs(this.settings);
     const payload = { familyId, userId: user.id, tokenHash, checkedPasswordHash: user.passwordHash, ttlMs };
-    await this.consensus.execute(beginSession, payload, context);
+    await this.consensus.execute(beginSessionV2, { ...payload, client }, context);
     // Record the user for the access log.
     context.actorId = user.id;
     return { ...this.#issueTokens(user.id, token, ttlMs), user: publicUser(user) };

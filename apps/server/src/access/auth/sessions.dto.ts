@@ -1,6 +1,8 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsString, Matches, ValidateIf } from 'class-validator';
 import { IsStringUpTo } from '../../common/http/validation/bounds';
+import type { SessionKind } from '../users/refresh-family.entity';
+import { sessionKinds } from '../users/refresh-family.entity';
 
 const sessionId = {
   pattern: '^[0-9a-f]{64}$',
@@ -19,6 +21,32 @@ export class SessionDto {
 
   @ApiProperty({ format: 'date-time', description: 'When the session expires unless it is renewed.' })
   readonly expiresAt: string;
+
+  @ApiProperty({
+    type: String,
+    enum: sessionKinds,
+    nullable: true,
+    description:
+      'The console with a password (`browser`) or with SSO (`sso`), `cg` (`cli`), or another program (`api`). Null ' +
+      'for a session that started before 0.10.0.',
+  })
+  readonly kind: SessionKind | null;
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: 'Firefox on Linux',
+    description: 'The host name or the browser, as reported by the client. It is not verified.',
+  })
+  readonly machine: string | null;
+
+  @ApiProperty({
+    format: 'date-time',
+    description:
+      'When the session last started or was renewed. A client renews it when its access token expires, so it may ' +
+      'have been used for up to ACCESS_TOKEN_TTL after this time.',
+  })
+  readonly lastUsedAt: string;
 }
 
 export class EndSessionsDto {

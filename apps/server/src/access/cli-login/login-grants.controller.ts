@@ -1,10 +1,11 @@
-import { Body, Controller, HttpCode, Post } from '@nestjs/common';
+import { Body, Controller, HttpCode, Post, Req } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiResponse, ApiTags } from '@nestjs/swagger';
 import { CredentialProblems, NoStore } from '../auth/auth.docs';
 import { LoggedInDto } from '../auth/auth.dto';
+import { describeProgram, machineHeaderDocs } from '../auth/session-client';
 import { Writes } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
-import type { RequestContext } from '../../common/http/request-context';
+import type { ContextRequest, RequestContext } from '../../common/http/request-context';
 import { Executes, Public } from '../../storage/consensus/access.decorators';
 import { grantLogin } from './commands/grant-login.command';
 import { GrantedLoginDto, GrantLoginDto, TakeLoginDto } from './login-grants.dto';
@@ -40,11 +41,11 @@ export class LoginGrantsController {
     summary: 'Exchange a login grant for tokens',
     description:
       'Returns tokens for the user who authorized the login. Poll this endpoint until the user has entered the ' +
-      'code, or call it once the browser has returned `answer`.',
+      `code, or call it once the browser has returned \`answer\`. ${machineHeaderDocs}`,
   })
   @ApiResponse({ status: 200, type: LoggedInDto, description: 'OK' })
   @CredentialProblems('login-not-granted')
-  exchange(@Body() dto: TakeLoginDto, @Ctx() context: RequestContext) {
-    return this.grants.exchange(dto, context);
+  exchange(@Body() dto: TakeLoginDto, @Req() { context, headers }: ContextRequest) {
+    return this.grants.exchange(dto, context, describeProgram(headers));
   }
 }

@@ -3,6 +3,7 @@ import { hash, randomBytes } from 'node:crypto';
 import type { LoggedInDto } from '../auth/auth.dto';
 import { AuthService, sessionTtlMs } from '../auth/auth.service';
 import { mintRefreshToken } from '../auth/refresh-token';
+import type { SessionClient } from '../auth/session-client.rules';
 import type { RequestContext } from '../../common/http/request-context';
 import { linearizable } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
@@ -12,7 +13,7 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { StateView } from '../../storage/consensus/state/state';
 import { refreshFamilies } from '../users/refresh-families.table';
 import { grantLogin, grantTtlMs } from './commands/grant-login.command';
-import { redeemLoginGrant } from './commands/redeem-login-grant.command';
+import { redeemLoginGrantV2 } from './commands/redeem-login-grant.command';
 import type { LoginGrantEntity } from './login-grant.entity';
 import type { GrantedLoginDto, GrantLoginDto, TakeLoginDto } from './login-grants.dto';
 import { loginGrants } from './login-grants.table';
@@ -45,7 +46,11 @@ export class LoginGrantsService {
   }
 
   /** The CLI polls until the login is authorized, so a missing grant is rejected without writing to the Raft log. */
-  async exchange({ secret, answer }: TakeLoginDto, context: RequestContext): Promise<LoggedInDto> {
+  async exchange(
+    { secret, answer }: TakeLoginDto,
+    context: RequestContext,
+    client: SessionClient,
+  ): Promise<LoggedInDto> {
     await this.consensus.barrier(linearizable, context.deadline);
     const code = sha256(secret).slice(0, codeLength);
     const grant = this.consensus.state.of(loginGrants).get(code);
@@ -53,8 +58,8 @@ export class LoginGrantsService {
     const token = mintRefreshToken();
     const { familyId, tokenHash } = token;
     const session = { familyId, tokenHash, ttlMs: sessionTtlMs(this.settings) };
-    const payload = { code, answerHash: answer === undefined ? null : sha256(answer), ...session };
-    const { userId } = (await this.consensus.execute(redeemLoginGrant, payload, context)).result;
+    const payload = { code, answerHash: answer === undefined ? null : sha256(answer), ...session, client };
+    const { userId } = (await this.consensus.execute(redeemLoginGrantV2, payload, context)).result;
     return this.auth.toLoginResponse(userId, token, context);
   }
 }

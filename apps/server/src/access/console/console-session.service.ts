@@ -5,6 +5,7 @@ import type { ShortSessions } from '../sso/sso.service';
 import { SsoService } from '../sso/sso.service';
 import type { LoginDto, TokenPairDto } from '../auth/auth.dto';
 import { AuthService, sessionTtlMs } from '../auth/auth.service';
+import { describeBrowser } from '../auth/session-client';
 import type { ContextRequest } from '../../common/http/request-context';
 import { Rejected } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
@@ -53,7 +54,7 @@ export class ConsoleSessionService {
   async begin(dto: LoginDto, request: ContextRequest, response: Response): Promise<ConsoleSession> {
     requireSameOrigin(request);
     const previousToken = this.refreshTokenOf(request);
-    const tokens = await this.auth.login(dto, request.context);
+    const tokens = await this.auth.login(dto, request.context, describeBrowser('browser', request.headers));
     await this.replace(previousToken ?? null, tokens, request, response);
     return this.#toSession(tokens, request);
   }

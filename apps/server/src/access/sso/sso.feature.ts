@@ -8,7 +8,7 @@ import { noteFailedCheck } from './commands/note-failed-check.command';
 import { refuseAccount } from './commands/refuse-account.command';
 import { renewAccount } from './commands/renew-account.command';
 import { resumeAccount } from './commands/resume-account.command';
-import { signIn } from './commands/sign-in.command';
+import { signIn, signInV2 } from './commands/sign-in.command';
 import { suspendAccount } from './commands/suspend-account.command';
 import { encryptedTokens } from './encrypted-tokens';
 
@@ -16,6 +16,7 @@ export const ssoFeature: Feature = {
   tables: [providerSessions],
   commands: [
     signIn,
+    signInV2,
     linkAccount,
     setAccountName,
     renewAccount,

@@ -4,6 +4,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import type { LoggedInDto } from '../auth/auth.dto';
 import { AuthService, sessionTtlMs } from '../auth/auth.service';
 import { mintRefreshToken } from '../auth/refresh-token';
+import type { SessionClient } from '../auth/session-client.rules';
 import type { RequestContext } from '../../common/http/request-context';
 import { linearizable } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
@@ -24,7 +25,7 @@ import { linkAccount } from './commands/link-account.command';
 import { setAccountName } from './commands/set-account-name.command';
 import { setGroupsProblem } from './commands/set-groups-problem.command';
 import { resumeAccount } from './commands/resume-account.command';
-import { signIn } from './commands/sign-in.command';
+import { signInV2 } from './commands/sign-in.command';
 import { tokenPurpose } from './encrypted-tokens';
 import type { SsoIdentity } from './identity-provider';
 import type { ProviderSessionEntity } from './provider-session.entity';
@@ -65,7 +66,7 @@ export class SsoService {
   }
 
   /** Starts a browser session. Rejects with `account-not-linked` if the email address belongs to a password user. */
-  async signIn(identity: SsoIdentity, context: RequestContext): Promise<LoggedInDto> {
+  async signIn(identity: SsoIdentity, context: RequestContext, client: SessionClient): Promise<LoggedInDto> {
     await this.consensus.barrier(linearizable, context.deadline);
     const { issuer, subject, email, name, groups, refreshToken } = identity;
     const { state } = this.consensus;
@@ -88,7 +89,7 @@ export class SsoService {
       newUserId: randomUUID(),
       newPasswordHash: isKnown ? null : await this.#randomPasswordHash(context),
     };
-    const { userId } = (await this.consensus.execute(signIn, payload, context)).result;
+    const { userId } = (await this.consensus.execute(signInV2, { ...payload, client }, context)).result;
     if (isSuspended(this.consensus.state, userId)) await this.consensus.executeAsSystem(resumeAccount, { userId });
     await this.#updateName(identity);
     await this.noteGroupsProblem(userId, groups === null ? 'too-many' : null);

@@ -2,6 +2,10 @@ import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
 import { deferredKey, safeInteger, timestamp } from '../../storage/database/columns';
 import { UserEntity } from './user.entity';
 
+export const sessionKinds = ['browser', 'sso', 'cli', 'api'] as const;
+
+export type SessionKind = (typeof sessionKinds)[number];
+
 /** A session. Its refresh tokens form a family: each token replaces the previous one, and only the newest is valid. */
 @Entity({
   name: 'refresh_families',
@@ -31,4 +35,10 @@ export class RefreshFamilyEntity {
 
   @Column({ ...safeInteger, name: 'mod_index' })
   readonly modIndex: number;
+
+  @Column({ type: 'text', nullable: true, comment: 'browser, sso, cli or api.' })
+  readonly kind?: SessionKind;
+
+  @Column({ type: 'text', nullable: true, comment: 'As reported by the client.' })
+  readonly machine?: string;
 }

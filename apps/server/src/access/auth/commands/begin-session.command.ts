@@ -4,6 +4,7 @@ import { anyone, defineCommand } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { refreshFamilies } from '../../users/refresh-families.table';
 import { users } from '../../users/users.table';
+import { storingClient } from '../session-client.rules';
 import { sessionStarted, sessionEnded } from '../session.events';
 
 /** The maximum number of sessions per user. A new session beyond that evicts the least recently used one. */
@@ -35,6 +36,8 @@ export const beginSession = defineCommand<BeginSession, { readonly userId: strin
   },
   audit: ({ userId }) => ({ subject: { type: 'user', id: userId }, summary: 'log in' }),
 });
+
+export const beginSessionV2 = storingClient(beginSession);
 
 /** Creates a session for a user who has been authenticated, by any method. */
 export function createSession(

@@ -1,5 +1,6 @@
 import { createSession } from '../../auth/commands/begin-session.command';
 import type { NewSession } from '../../auth/commands/begin-session.command';
+import { storingClient } from '../../auth/session-client.rules';
 import { reject } from '../../../common/problems/rejected';
 import { anyone, defineCommand } from '../../../storage/consensus/command';
 import { loginGrants } from '../login-grants.table';
@@ -31,3 +32,5 @@ export const redeemLoginGrant = defineCommand<RedeemLoginGrant, { readonly userI
     summary: 'log in with the browser',
   }),
 });
+
+export const redeemLoginGrantV2 = storingClient(redeemLoginGrant);

@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
+import { describeBrowser } from '../../auth/session-client';
 import type { UnlinkedAccount } from '../../sso/sso.service';
 import { SsoService } from '../../sso/sso.service';
 import type { SignInAttempt } from '../../sso/identity-provider';
@@ -110,7 +111,7 @@ export class SsoSignInService {
           return this.#begin(response, attempt, email);
       }
       try {
-        const tokens = await this.ssoService.signIn(identity, request.context);
+        const tokens = await this.ssoService.signIn(identity, request.context, describeBrowser('sso', request.headers));
         await this.consoleSessions.replace(attempt.former, tokens, this.#withPageProtocol(request), response);
         return this.#toPublicUrl(attempt.to);
       } catch (error) {

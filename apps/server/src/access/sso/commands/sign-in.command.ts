@@ -1,5 +1,6 @@
 import { createSession } from '../../auth/commands/begin-session.command';
 import type { NewSession } from '../../auth/commands/begin-session.command';
+import { storingClient } from '../../auth/session-client.rules';
 import { reject } from '../../../common/problems/rejected';
 import type { ApplyContext } from '../../../storage/consensus/command';
 import { anyone, defineCommand } from '../../../storage/consensus/command';
@@ -55,6 +56,8 @@ export const signIn = defineCommand<SignIn, GroupChange & { readonly userId: str
     summary: `sign in with the company account${result ? describeChange(result) : ''}`,
   }),
 });
+
+export const signInV2 = storingClient(signIn);
 
 function storeProviderSession(
   state: WritableState,
