@@ -69,7 +69,7 @@ describeConsole("the console's editor", () => {
     await user.open(path);
     await field(page, 'list 2').fill('-');
     await page.getByText('Not a number. The value is still 2').waitFor();
-    await page.getByText('Some fields have incomplete input').waitFor();
+    await page.getByText('Incomplete input in list 2').waitFor();
     expect(await page.getByText('No changes').count()).toBe(0);
     await page.getByRole('button', { name: 'Remove list 1' }).press('Enter');
     expect(await focusedLabel()).toBe('Remove list 1');

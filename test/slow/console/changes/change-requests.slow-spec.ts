@@ -65,6 +65,11 @@ describeConsole('a change request in the console', () => {
     await page.getByText('Rejected: It is taken.').waitFor();
     await page.getByText(/^Requested by you, rejected by user/).waitFor();
     await page.getByRole('button', { name: 'Edit' }).click();
+    // An abandoned edit does not come back.
+    await field(page, 'host').fill('abandoned');
+    await page.getByRole('button', { name: 'Back', exact: true }).click();
+    await page.getByRole('button', { name: 'Edit' }).click();
+    expect(await field(page, 'host').inputValue()).toBe('a');
     await field(page, 'port').fill('8082');
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByText('Saved. The change request needs to be approved again.').waitFor();

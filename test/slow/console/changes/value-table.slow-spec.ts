@@ -46,6 +46,13 @@ describeConsole('the table of values by environment', () => {
       await page.keyboard.type('7\n');
     }
     await page.getByText('2 unpublished drafts').waitFor();
+    await button('Edit checkout › timeout in base: 5').click();
+    await page.keyboard.type('1,5');
+    await page.getByRole('button', { name: 'Review drafts' }).click();
+    await page.getByText('Incomplete input in checkout › timeout in base').waitFor();
+    expect(await page.getByRole('button', { name: 'Review drafts' }).isDisabled()).toBe(true);
+    await field(page, 'checkout › timeout in base').press('Escape');
+    expect(await page.getByText('was discarded').count()).toBe(0);
     const dryRunWith = (text: string) =>
       page.waitForResponse(
         (response) => response.url().endsWith('/v1/changesets') && String(response.request().postData()).includes(text),

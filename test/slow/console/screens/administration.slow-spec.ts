@@ -36,6 +36,22 @@ describeConsole('administration in the console', () => {
     return text.trim();
   };
 
+  it('adds the user whose address is typed to a team, not one who was picked before', async () => {
+    const [picked, typed] = [await world.aMember(project, 'viewer'), await world.aMember(project, 'viewer')];
+    const { body: team } = await world.asAdmin('post', '/v1/teams').send({ name: unique('team') });
+    await user.navigate(`/teams/${team.id}`);
+    const input = page.getByRole('combobox', { name: 'Add a member' });
+    await input.fill(picked.email);
+    await page.getByRole('option', { name: picked.email }).click();
+    await input.fill('missing@example.com');
+    await input.press('Enter');
+    await page.getByText('No user has the address missing@example.com').waitFor();
+    await input.fill(typed.email.toUpperCase());
+    await input.press('Enter');
+    await page.getByText(`is now in ${team.name}`).waitFor();
+    expect((await world.asAdmin('get', `/v1/teams/${team.id}`)).body.members).toMatchObject([{ email: typed.email }]);
+  });
+
   it('creates and revokes a limited API key', async () => {
     await user.open(`/projects/${project.id}/api-key`);
     await button('Create key').click();

@@ -177,6 +177,15 @@ describeConsole('the web console', () => {
     await page.getByText('No drafts').waitFor();
   });
 
+  it('does not change the schema while a field shows text that the draft lacks', async () => {
+    const { page } = user;
+    await user.navigate(path);
+    await field(page, 'rate').fill('80,80');
+    await page.getByRole('button', { name: 'Change schema' }).click();
+    await page.getByRole('dialog').getByText('Incomplete input in rate').waitFor();
+    await page.keyboard.press('Escape');
+  });
+
   it('shows viewers the config and its author, read-only', async () => {
     await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'staging' }).expect(201);
     // Added after the environment was created, so not a member of it.

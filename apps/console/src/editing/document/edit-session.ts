@@ -69,7 +69,7 @@ export class EditSession {
     // The last edit may not be saved yet, or be too large to save.
     const onLeave = (event: BeforeUnloadEvent): void => {
       this.#save();
-      if (this.#isEdited()) confirmLeaving(event);
+      if (this.#isEdited() || this.document.incompleteFields.get().size > 0) confirmLeaving(event);
     };
     let timer: ReturnType<typeof setTimeout> | undefined;
     const scheduleSave = (): void => {

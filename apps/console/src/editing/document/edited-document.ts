@@ -7,6 +7,9 @@ import type { TextEdit } from '../../json/json-edits';
 import type { ParsedJson } from '../../json/json-tree';
 import { parseJson } from '../../json/json-tree';
 
+/** The names of the inputs that show text which is not in the draft, by their React IDs. */
+export type IncompleteInputs = ReadonlyMap<string, string>;
+
 export interface DocumentView {
   readonly text: string;
   readonly parsed: ParsedJson;
@@ -21,7 +24,7 @@ export interface DocumentView {
 export class EditedDocument {
   readonly view: Subject<DocumentView>;
   /** Form fields with incomplete input that has not been written to the text yet. */
-  readonly incompleteFields = new Subject<ReadonlySet<string>>(new Set());
+  readonly incompleteFields = new Subject<IncompleteInputs>(new Map());
   readonly #editorCompartment = new Compartment();
   readonly #historyCompartment = new Compartment();
   #state: EditorState;
@@ -38,8 +41,12 @@ export class EditedDocument {
 
   /** Replaces the text and clears the undo history. A mounted editor keeps its configuration. */
   reset(text: string): void {
-    const changes = { from: 0, to: this.text.length, insert: text };
-    this.#dispatch({ changes, effects: this.#historyCompartment.reconfigure([]) });
+    this.replace(text);
+    this.clearHistory();
+  }
+
+  clearHistory(): void {
+    this.#dispatch({ effects: this.#historyCompartment.reconfigure([]) });
     this.#dispatch({ effects: this.#historyCompartment.reconfigure(history()) });
   }
 

@@ -3,6 +3,8 @@ import { act, screen } from '@testing-library/react';
 import { renderPage } from '../../../test/render-page';
 import { Subject, useSubject } from '../../api/subject';
 import { EditedDocument } from '../document/edited-document';
+import { describeIncomplete } from '../document/incomplete-input';
+import { Notices } from '../../ui/notices';
 import type { SchemaBundle } from '../schema/schema-bundle';
 import type { JsonNode } from '../../json/json-tree';
 import { ConfigForm } from './config-form';
@@ -124,6 +126,17 @@ describe('ConfigForm', () => {
     await user.type(screen.getByLabelText('pin'), '1234');
     await user.selectOptions(screen.getByLabelText('Type of debug'), 'Boolean');
     expect(JSON.parse(document.text)).toEqual({ pin: '1234', debug: false });
+  });
+
+  it('names input that is not in the text, and reports its loss when the form closes', async () => {
+    const { user, document, unmount } = open('{"port": 80}', {});
+    await user.type(screen.getByLabelText('port'), ',80');
+    await user.click(screen.getByRole('button', { name: 'Add field' }));
+    await user.keyboard('host');
+    expect(describeIncomplete(document.incompleteFields.get())).toBe('Incomplete input in port, the new field host');
+    renderPage(<Notices />);
+    unmount();
+    await screen.findByText(/^The incomplete input in port was discarded/);
   });
 
   it('reports a missing required field once, on that field', async () => {

@@ -63,8 +63,8 @@ function renderForm(root: JsonNode, subschema: Subschema, errors: readonly Conte
     },
     errors: new Subject(locateErrors(root, errors).byPointer),
     isReadOnly: false,
-    history: { undo: jest.fn(), redo: jest.fn() },
-    incompleteFields: new Subject<ReadonlySet<string>>(new Set()),
+    history: { undo: jest.fn(), redo: jest.fn(), clearHistory: jest.fn() },
+    incompleteFields: new Subject<ReadonlyMap<string, string>>(new Map()),
     justAdded: { pointer: undefined },
   };
   const renderField = (field: FieldProps): string =>

@@ -1,9 +1,11 @@
 import type { ComponentType } from 'react';
-import { createContext, use, useEffect, useId, useSyncExternalStore } from 'react';
+import { createContext, use, useSyncExternalStore } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import type { Subject } from '../../api/subject';
 import type { TextEdit } from '../../json/json-edits';
 import type { Path } from '../../json/json-tree';
+import type { EditedDocument, IncompleteInputs } from '../document/edited-document';
+import { useTrackedInput } from '../document/incomplete-input';
 import type { FieldProps } from './fields/field-props';
 
 export interface FieldError {
@@ -23,12 +25,12 @@ export interface FormContextValue {
   readonly Field: ComponentType<FieldProps>;
   /** Edits the JSON text behind the form. */
   readonly edit: (change: (text: string) => readonly TextEdit[]) => void;
-  readonly history: { readonly undo: () => void; readonly redo: () => void };
+  readonly history: Pick<EditedDocument, 'undo' | 'redo' | 'clearHistory'>;
   readonly configKey?: string | undefined;
   readonly errors: Subject<ErrorsByPointer>;
   readonly isReadOnly: boolean;
   /** Fields with incomplete input that has not been written to the text yet. */
-  readonly incompleteFields: Subject<ReadonlySet<string>>;
+  readonly incompleteFields: Subject<IncompleteInputs>;
   /**
    * `pointer` identifies the value that was just added, so that its input gets the focus. `untypedPointer` is set to
    * the same pointer if the user has not chosen a type for the value.
@@ -82,12 +84,6 @@ export function useErrorsIn(path: Path): string | undefined {
 }
 
 /** Registers a field's incomplete input, which blocks publishing. */
-export function useIncompleteInput(isIncomplete: boolean): void {
-  const { incompleteFields } = useForm();
-  const id = useId();
-  useEffect(() => {
-    if (!isIncomplete) return undefined;
-    incompleteFields.set(new Set([...incompleteFields.get(), id]));
-    return () => incompleteFields.set(new Set([...incompleteFields.get()].filter((other) => other !== id)));
-  }, [isIncomplete, incompleteFields, id]);
+export function useIncompleteInput(name: string, isIncomplete: boolean): void {
+  useTrackedInput(useForm().incompleteFields, name, isIncomplete);
 }

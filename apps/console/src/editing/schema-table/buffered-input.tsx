@@ -22,7 +22,7 @@ export function BufferedInput({ label, value, onType, pointer }: BufferedInputPr
   }>();
   // An external change to the value, such as an undo, discards the typed text.
   const invalidInput = buffered?.baseValue === value ? buffered : undefined;
-  useIncompleteInput(invalidInput !== undefined);
+  useIncompleteInput(label, invalidInput !== undefined);
   useEffect(() => {
     if (pointer === undefined || justAdded.pointer !== pointer) return;
     justAdded.pointer = undefined;

@@ -30,8 +30,8 @@ describe('the table for the schema', () => {
         },
         errors: new Subject(new Map<string, never>()),
         isReadOnly: false,
-        history: { undo: jest.fn(), redo: jest.fn() },
-        incompleteFields: new Subject<ReadonlySet<string>>(new Set()),
+        history: { undo: jest.fn(), redo: jest.fn(), clearHistory: jest.fn() },
+        incompleteFields: new Subject<ReadonlyMap<string, string>>(new Map()),
         justAdded: { pointer: undefined },
       };
       const { definitions } = definitionsIn(root);

@@ -1,10 +1,11 @@
 import { useForm } from '../form/form-context';
 import { formatDescriptions } from '../schema/describe-constraints';
 import { kindOf, fieldOf, parseJson } from '../../json/json-tree';
+import { AllowedValues } from './allowed-values';
 import { BufferedInput } from './buffered-input';
 import type { Rule } from './rule';
-import { keywordText } from './rule';
-import { setChoices, setKeyword, setNullable } from './rule-edits';
+import { keywordText, numberTypeOf } from './rule';
+import { setKeyword, setNullable } from './rule-edits';
 
 /** Converts the text of an input to the JSON value of a keyword, or returns an error message. */
 type Parser = (text: string) => { readonly json: string } | { readonly error: string };
@@ -65,6 +66,8 @@ export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
     edit(
       setKeyword(constraintsPath, 'additionalProperties', isOn('additionalProperties', false) ? undefined : 'false'),
     );
+  const isNumeric = kind === 'whole' || kind === 'number' || (kind === 'choice' && numberTypeOf(constraints));
+  const hasDefault = isNumeric || kind === 'text' || kind === 'choice';
   return (
     <div className="rule-limits">
       {kind === 'text' && [
@@ -77,7 +80,7 @@ export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
         renderInput('Minimum', 'minimum', parseNumber),
         renderInput('Maximum', 'maximum', parseNumber),
       ]}
-      {kind === 'choice' && <Choices rule={rule} name={name} />}
+      {kind === 'choice' && <AllowedValues rule={rule} name={name} />}
       {kind === 'list' && [
         renderInput('Minimum items', 'minItems', parseCount),
         renderInput('Maximum items', 'maxItems', parseCount),
@@ -88,10 +91,10 @@ export function RuleConstraints({ rule, name }: RuleConstraintsProps) {
       {kind === 'group' &&
         additionalPropertiesKind(rule) !== 'object' &&
         renderCheckbox('Disallow additional fields', isOn('additionalProperties', false), toggleAdditionalFields)}
-      {(kind === 'text' || kind === 'choice') && renderInput('Default', 'default', parseText, false)}
-      {(kind === 'whole' || kind === 'number') && renderInput('Default', 'default', parseNumber, false)}
+      {hasDefault && renderInput('Default', 'default', isNumeric ? parseNumber : parseText, false)}
       {renderInput('Form label', 'title', parseText, false)}
       {constraintsPath === path &&
+        kind !== 'choice' &&
         fieldOf(constraints, 'type') &&
         renderCheckbox('Nullable', rule.isNullable, (isSet) => edit(setNullable(rule, isSet)))}
     </div>
@@ -126,25 +129,6 @@ function FormatChoice({ rule: { constraintsPath, constraints }, name }: RuleCons
         ))}
         {current !== '' && !Object.hasOwn(formatDescriptions, current) && <option value={current}>{current}</option>}
       </select>
-    </label>
-  );
-}
-
-function Choices({ rule: { constraintsPath, constraints }, name }: RuleConstraintsProps) {
-  const { edit, isReadOnly } = useForm();
-  const list = fieldOf(constraints, 'enum');
-  const values = (list?.node.children ?? []).map(({ value }) => String(value));
-  return (
-    <label>
-      <span>Allowed values, one per line</span>
-      <textarea
-        aria-label={`Allowed values, ${name}`}
-        readOnly={isReadOnly}
-        spellCheck={false}
-        rows={Math.min(8, values.length + 1)}
-        value={values.join('\n')}
-        onChange={({ currentTarget }) => edit(setChoices(constraintsPath, currentTarget.value.split('\n')))}
-      />
     </label>
   );
 }

@@ -2,14 +2,14 @@ import { flagSchema, jsonText, pointerOf } from '@config-guardian/values';
 import type { TextEdit } from '../../json/json-edits';
 import { combineEdits, insertItem, removeValue, renameField, setValue, swapItems } from '../../json/json-edits';
 import type { Path, JsonNode } from '../../json/json-tree';
-import { itemsOf, kindOf, fieldOf, fieldsOf, findNearest, parseJson, valueOf } from '../../json/json-tree';
+import { itemsOf, kindOf, fieldOf, fieldsOf, findNearest, parseJson, textOf, valueOf } from '../../json/json-tree';
 import type { Rule, RuleKind } from './rule';
-import { validationKeywords, requiredFieldNames, editableKeywords } from './rule';
+import { numberTypeOf, validationKeywords, requiredFieldNames, editableKeywords } from './rule';
 
 /** A minimal edit of a schema's text. */
 export type SchemaChange = (text: string) => readonly TextEdit[];
 
-const nodeAt = (text: string, path: Path): JsonNode | undefined => {
+export const nodeAt = (text: string, path: Path): JsonNode | undefined => {
   const { root } = parseJson(text);
   const nearest = root && findNearest(root, pointerOf(path));
   return nearest?.path.length === path.length ? nearest.json : undefined;
@@ -88,7 +88,7 @@ const initialKeywords: Readonly<Record<RuleKind, readonly (readonly [keyword: st
   number: [['type', '"number"']],
   switch: [['type', '"boolean"']],
   flag: Object.entries(flagSchema).map(([keyword, value]) => [keyword, jsonText(value)]),
-  choice: [['enum', '[""]']],
+  choice: [['enum', '[]']],
   group: [
     ['type', '"object"'],
     ['properties', '{}'],
@@ -101,15 +101,20 @@ const initialKeywords: Readonly<Record<RuleKind, readonly (readonly [keyword: st
   shared: [],
 };
 
+/** Puts back the exact text that a rule had. */
+export const restoreRule =
+  ({ constraintsPath, constraints }: Rule): SchemaChange =>
+  (text) => {
+    const node = nodeAt(text, constraintsPath)?.node;
+    return node ? [{ from: node.offset, to: node.offset + node.length, insert: textOf(constraints) }] : [];
+  };
+
 /**
  * Changes a rule's type, removing the constraints, default and examples that do not apply to the new type. `reference`
- * is for shared definitions.
+ * is for shared definitions. An enum keeps a numeric type.
  */
-export const changeKind = (
-  { constraintsPath, kind: previousKind }: Rule,
-  kind: RuleKind,
-  reference?: string,
-): SchemaChange => {
+export const changeKind = (rule: Rule, kind: RuleKind, reference?: string): SchemaChange => {
+  const { constraintsPath, constraints: previous, kind: previousKind } = rule;
   const isNumber = (each: RuleKind | undefined): boolean => each === 'whole' || each === 'number';
   const keptKeywords = isNumber(kind) && isNumber(previousKind) ? editableKeywords[kind] : [];
   const dependsOnType = (name: string): boolean =>
@@ -122,8 +127,9 @@ export const changeKind = (
     return combineEdits(text, removals);
   };
   const keywords = reference === undefined ? initialKeywords[kind] : ([['$ref', JSON.stringify(reference)]] as const);
-  const hasType = keywords.some(([keyword]) => keyword === 'type');
+  const hasType = keywords.some(([keyword]) => keyword === 'type') || (kind === 'choice' && numberTypeOf(previous));
   return sequence(
+    restoreRule(rule),
     ensureObject(constraintsPath),
     clearKeywords,
     (text) => (hasType ? [] : removeValue(text, [...constraintsPath, 'type'])),
@@ -136,13 +142,14 @@ function commonPrefixLength(left: readonly string[], right: readonly string[]): 
   return firstDifference === -1 ? left.length : firstDifference;
 }
 
-/** Sets the allowed values, leaving the text of unchanged ones as it is. */
+/** Sets the allowed values, each given as JSON, leaving the text of unchanged ones as it is. */
 export const setChoices =
   (constraintsPath: Path, next: readonly string[]): SchemaChange =>
   (text) => {
     const enumPath = [...constraintsPath, 'enum'];
     const json = nodeAt(text, enumPath);
-    const names = json ? itemsOf(json).map(({ node }) => String(node.value)) : [];
+    const toJson = (item: JsonNode) => (kindOf(item) === 'string' ? JSON.stringify(item.node.value) : textOf(item));
+    const names = json ? itemsOf(json).map(toJson) : [];
     const start = commonPrefixLength(names, next);
     const suffixLength = commonPrefixLength(names.slice(start).toReversed(), next.slice(start).toReversed());
     const oldEnd = names.length - suffixLength;
@@ -152,7 +159,7 @@ export const setChoices =
       steps.push((current) => removeValue(current, [...enumPath, index]));
     for (let index = start; index < newEnd; index++) {
       const write = index < oldEnd ? setValue : insertItem;
-      steps.push((current) => write(current, [...enumPath, index], JSON.stringify(next[index])));
+      steps.push((current) => write(current, [...enumPath, index], next[index] ?? ''));
     }
     return combineEdits(text, steps);
   };

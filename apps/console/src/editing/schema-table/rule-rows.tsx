@@ -3,6 +3,7 @@ import { type CSSProperties, useState } from 'react';
 import { useForm } from '../form/form-context';
 import { RemoveButton } from '../form/fields/remove-button';
 import { useRowKeys } from '../form/fields/row-keys';
+import { applyEdits } from '../../json/json-edits';
 import { textOf, fieldOf } from '../../json/json-tree';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
@@ -14,8 +15,10 @@ import {
   addRule,
   unusedName,
   moveRule,
+  nodeAt,
   removeRule,
   renameRule,
+  restoreRule,
   setRequired,
   setKeyword,
   changeKind,
@@ -230,25 +233,39 @@ function ChildRows({ rule, name, depth }: ChildRowsProps) {
   );
 }
 
-/** Selects a field's type: text, number, object and so on, or a shared definition. */
+/**
+ * Selects a field's type: text, number, object and so on, or a shared definition. The arrow keys select every type on
+ * their way, so consecutive changes all start from the rule as it was before the first.
+ */
 function KindSelect({ rule, name }: { readonly rule: Rule; readonly name: string }) {
   const { edit, isReadOnly } = useForm();
   const { sharedDefinitions } = useTable();
-  const { kind = '', definition } = rule;
-  const change = (next: string): void => {
-    if (next.startsWith('#')) edit(changeKind(rule, 'shared', next));
-    else edit(changeKind(rule, next as RuleKind));
+  const [lastChange, setLastChange] = useState<{ readonly original: Rule; readonly result: string | undefined }>();
+  const isUntouched = lastChange?.result === textOf(rule.constraints);
+  // The field may have been renamed or moved since.
+  const original = isUntouched ? { ...lastChange.original, constraintsPath: rule.constraintsPath } : rule;
+  const optionOf = ({ kind, definition }: Rule): string =>
+    sharedDefinitions.find((each) => each.name === definition)?.reference ?? kind ?? '';
+  const changeTo = (next: string) => {
+    if (next === optionOf(original)) return restoreRule(original);
+    return next.startsWith('#') ? changeKind(original, 'shared', next) : changeKind(original, next as RuleKind);
   };
-  const reference = sharedDefinitions.find((each) => each.name === definition)?.reference;
+  const change = (next: string): void =>
+    edit((text) => {
+      const edits = changeTo(next)(text);
+      const result = nodeAt(applyEdits(text, edits), rule.constraintsPath);
+      setLastChange({ original, result: result && textOf(result) });
+      return edits;
+    });
   return (
     <select
       aria-label={`Type of ${name}`}
       disabled={isReadOnly}
-      value={reference ?? kind}
+      value={optionOf(rule)}
       onChange={({ currentTarget }) => change(currentTarget.value)}
     >
-      {kind === '' && <option value="">Defined in JSON</option>}
-      {kind === 'shared' && reference === undefined && <option value="shared">{definition}</option>}
+      {optionOf(original) === '' && <option value="">Defined in JSON</option>}
+      {optionOf(original) === 'shared' && <option value="shared">{original.definition}</option>}
       {Object.entries(kindNames).map(([each, label]) => (
         <option key={each} value={each}>
           {label}

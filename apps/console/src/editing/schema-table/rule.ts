@@ -161,13 +161,23 @@ const isFlagSchema = (constraints: JsonNode): boolean =>
     return value !== undefined && isSameJsonValue(valueOf(value) as JsonValue, expected);
   });
 
+export const numberTypeOf = (constraints: JsonNode) =>
+  (['integer', 'number'] as const).find((type) => type === fieldOf(constraints, 'type')?.node.value);
+
+/** Whether a list with one value per line can show this value of an enum. */
+function fitsOnLine(choice: JsonNode, constraints: JsonNode): boolean {
+  if (numberTypeOf(constraints)) return kindOf(choice) === 'number';
+  const { value } = choice.node as { readonly value?: unknown };
+  return typeof value === 'string' && value.trim() !== '' && !/[\r\n]/.test(value);
+}
+
 function ruleKindOf(constraints: JsonNode): RuleKind | undefined {
   if (kindOf(constraints) === 'boolean') return constraints.node.value === true ? 'any' : undefined;
   if (kindOf(constraints) !== 'object') return undefined;
   if (fieldOf(constraints, '$ref')) return referencedDefinition(constraints) === undefined ? undefined : 'shared';
   if (isFlagSchema(constraints)) return 'flag';
   const [choices, type] = [fieldOf(constraints, 'enum'), fieldOf(constraints, 'type')];
-  if (choices) return itemsOf(choices).every((choice) => kindOf(choice) === 'string') ? 'choice' : undefined;
+  if (choices) return itemsOf(choices).every((choice) => fitsOnLine(choice, constraints)) ? 'choice' : undefined;
   if (type) {
     const names = kindOf(type) === 'array' ? itemsOf(type).map(({ node }) => String(node.value)) : [type.node.value];
     const [name, ...others] = names.filter((each) => each !== 'null');

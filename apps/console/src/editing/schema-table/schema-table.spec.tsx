@@ -3,7 +3,8 @@ import { fireEvent, screen } from '@testing-library/react';
 import { renderPage } from '../../../test/render-page';
 import { useSubject } from '../../api/subject';
 import { EditedDocument } from '../document/edited-document';
-import type { JsonNode } from '../../json/json-tree';
+import { type JsonNode, parseJson } from '../../json/json-tree';
+import { findContradiction } from './contradictions';
 import { SchemaTable } from './schema-table';
 
 const text = `{ "type": "object",
@@ -99,7 +100,7 @@ describe('SchemaTable', () => {
     });
     await user.selectOptions(typeSelect('values'), 'Enum');
     await user.click(screen.getByRole('button', { name: 'Add constraints for values' }));
-    await user.type(screen.getByRole('textbox', { name: 'Allowed values, values' }), 'red{Enter}blue');
+    await user.type(screen.getByRole('textbox', { name: 'Allowed values, values' }), 'red{Enter}blue{Enter}');
     expect(JSON.parse(document.text)).toMatchObject({ properties: { values: { enum: ['red', 'blue'] } } });
     await user.click(screen.getByRole('button', { name: 'Move values up' }));
     expect(Object.keys((JSON.parse(document.text) as { properties: object }).properties)).toEqual(['values', 'value']);
@@ -113,6 +114,27 @@ describe('SchemaTable', () => {
     const { user, document } = open(`{${annotations}, "type": "object", "properties": {}, "default": {}}`);
     await user.selectOptions(typeSelect('Root'), 'Boolean');
     expect(document.text).toBe(`{${annotations}, "type": "boolean"}`);
+  });
+
+  it('keeps the limits while the arrow keys pass other types, and makes an enum of integers', async () => {
+    const { user, document } = open();
+    for (const type of ['Text', 'Integer']) await user.selectOptions(typeSelect('port'), type);
+    expect(document.text).toBe(text);
+    for (const type of ['Number', 'Boolean', 'Flag', 'Enum']) await user.selectOptions(typeSelect('port'), type);
+    await user.click(screen.getByRole('button', { name: 'Add constraints for port' }));
+    await user.type(screen.getByRole('textbox', { name: 'Allowed values, port' }), '80{Enter}443{Enter}x');
+    screen.getByText('Enter one whole number per line');
+    expect(document.incompleteFields.get().size).toBe(1);
+    expect(JSON.parse(document.text).properties.port).toEqual({ type: 'integer', enum: [80, 443] });
+  });
+
+  it.each([
+    ['{"properties":{"port":{"type":"integer","minimum":10,"maximum":5}}}', 'The minimum of port is above its maximum'],
+    ['{"$defs":{"tags":{"type":"array","minItems":2,"maxItems":1}}}', 'The minimum of tags is above its maximum'],
+    ['{"properties":{"mode":{"enum":[]}}}', 'Enter the allowed values of mode'],
+    ['{"type":"string","minLength":5,"maxLength":5}', undefined],
+  ])('finds the constraints of %s that no value can meet', (schema, expected) => {
+    expect(findContradiction(parseJson(schema).root as JsonNode)).toBe(expected);
   });
 
   it('links to keywords that can only be edited as JSON', async () => {

@@ -12,6 +12,7 @@ import { secretsQuery } from './secrets';
 /** Unpublished content as JSON text. */
 export interface EditableContent {
   readonly text: string;
+  /** Must also clear any undo history, which contains the password. */
   readonly replace: (text: string) => void;
 }
 

@@ -12,6 +12,7 @@ import { ConfirmButton } from '../../ui/confirm-button';
 import { CopyableText } from '../../ui/copyable-text';
 import { LoadMore } from '../../ui/load-more';
 import { RelativeTime } from '../../ui/relative-time';
+import { SearchSelect } from '../../ui/search-select';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
@@ -159,7 +160,7 @@ function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: bo
   const exclusiveScope = exclusiveOptions.find(({ value }) => value === access)?.value;
   const isManage = access === manageOption.value;
   const [days, setDays] = useState('90');
-  const [projectId, setProjectId] = useState('');
+  const [projectId, setProjectId] = useState<string | null>('');
   const { data: myProjects = [] } = useInfiniteQuery(projectsQuery());
   const create = useChange(
     (_input: undefined, header) => {
@@ -215,16 +216,15 @@ function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: bo
         onChange={(next) => setAccess(next ?? '')}
       />
       {!exclusiveScope && (
-        <Select
+        <SearchSelect
           label="Project"
           data={[
             { value: '', label: 'All my projects' },
             ...myProjects.map(({ id, name: label }) => ({ value: id, label })),
           ]}
           value={projectId}
-          allowDeselect={false}
-          searchable
-          onChange={(next) => setProjectId(next ?? '')}
+          required
+          onChange={setProjectId}
         />
       )}
       <Select

@@ -5,6 +5,7 @@ import type { ApiSchemas } from '../../api/client';
 import { configQuery, revisionQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { EditSession } from '../../editing/document/edit-session';
+import { describeIncomplete } from '../../editing/document/incomplete-input';
 import { JsonEditor } from '../../editing/document/json-editor';
 import { schemaBundleQuery } from '../../editing/schema/schema-bundle';
 import { ConfigForm } from '../../editing/form/config-form';
@@ -64,9 +65,9 @@ function Editor({ item, current, editSession, onEdited }: EditorProps) {
   const { key, schema } = item;
   const { data: bundle, isPending } = useQuery({ ...schemaBundleQuery(schema?.id ?? ''), enabled: schema !== null });
   const state = useDraftState(current, editSession, schema?.id ?? undefined);
-  const hasIncompleteInput = useSubject(editSession.document.incompleteFields).size > 0;
+  const incompleteReason = describeIncomplete(useSubject(editSession.document.incompleteFields));
   const { isOutdated, isValidated, errors } = state;
-  const disabledReason = disabledReasonOf(state, hasIncompleteInput);
+  const disabledReason = incompleteReason ?? disabledReasonOf(state);
   const isSchemaLoading = schema !== null && isPending;
   useEffect(
     () => onEdited(item, { editSession, disabledReason, isValidated }),
@@ -108,8 +109,7 @@ function Editor({ item, current, editSession, onEdited }: EditorProps) {
   );
 }
 
-function disabledReasonOf(state: DraftState, hasIncompleteInput: boolean): string | undefined {
-  if (hasIncompleteInput) return 'Some fields have incomplete input';
+function disabledReasonOf(state: DraftState): string | undefined {
   if (state.isOutdated) return 'Merge the newer version first';
   return state.errors.length > 0 ? 'Fix the errors first' : undefined;
 }

@@ -11,6 +11,7 @@ import { useDryRun } from '../../api/dry-run';
 import type { EditSession } from '../../editing/document/edit-session';
 import { toBaseVersion } from '../../editing/document/edit-session';
 import { DiffView } from '../../editing/document/diff-view';
+import { describeIncomplete } from '../../editing/document/incomplete-input';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { useIsPlainData } from '../../ui/plain-data-context';
@@ -69,6 +70,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
       notifyPublished(published, base);
     },
   });
+  const incompleteReason = describeIncomplete(useSubject(editSession.document.incompleteFields));
   const disabledReason =
     schemaId === null
       ? 'Select a schema'
@@ -119,7 +121,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
           onPublish={publish.mutate}
           isPublishing={publish.isPending}
           error={publish.error}
-          disabledReason={disabledReason}
+          disabledReason={incompleteReason ?? disabledReason}
           disabled={validation.data?.length !== 0 || pin.isOutdated}
           isValidated={isValidated}
           changes={[{ projectId, operation: 'update', changesSchema: true }]}

@@ -68,7 +68,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
   // Only an edit in this dialog captures the draft again, so that exactly what the user saw is published.
   const [{ text, base, changes }, setDraft] = useState(captureDraft);
   const replace = (editedText: string): void => {
-    editSession.document.replace(editedText);
+    editSession.document.reset(editedText);
     setDraft(captureDraft());
   };
   const { publish, retryReason } = usePublish(current, editSession, onClose);

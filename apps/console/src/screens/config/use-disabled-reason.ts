@@ -1,6 +1,7 @@
 import { useWriteDisabledReason } from '../../api/node-health';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../editing/document/edit-session';
+import { describeIncomplete } from '../../editing/document/incomplete-input';
 import { compact } from '../../json/json-tree';
 import type { DraftState } from './use-draft-state';
 
@@ -10,8 +11,8 @@ export const newerVersionReason = 'Merge the newer version first';
 /** The reason why the draft cannot be published right now, if any. */
 export function useDisabledReason({ document }: EditSession, state: DraftState): string | undefined {
   const outage = useWriteDisabledReason();
-  const incompleteFields = useSubject(document.incompleteFields);
-  if (incompleteFields.size > 0) return 'Some fields have incomplete input';
+  const incompleteReason = describeIncomplete(useSubject(document.incompleteFields));
+  if (incompleteReason) return incompleteReason;
   if (state.changes?.length === 0)
     return document.text === state.base.text || compact(document.text) === compact(state.base.text)
       ? 'No changes'

@@ -6,6 +6,7 @@ import { checkAgainstSchema } from '../../api/content-check';
 import { Subject, useSubject } from '../../api/subject';
 import '../config/config.css';
 import { type EditSession, toBaseVersion } from '../../editing/document/edit-session';
+import { describeIncomplete } from '../../editing/document/incomplete-input';
 import { JsonEditor } from '../../editing/document/json-editor';
 import type { SchemaBundle } from '../../editing/schema/schema-bundle';
 import { acceptsAnything, schemaBundleQuery } from '../../editing/schema/schema-bundle';
@@ -69,7 +70,8 @@ function ContentEditor({
   const isInitialized = useSubject(editSession.base) === initial;
   const [fieldErrors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
   const { text, parsed } = useSubject(document.view);
-  const isInputComplete = useSubject(document.incompleteFields).size === 0;
+  const incompleteReason = describeIncomplete(useSubject(document.incompleteFields));
+  const isInputComplete = incompleteReason === undefined;
   const check = useMemo(() => checkAgainstSchema(schemaId), [schemaId]);
   const validation = useValidation(parsed.root && text, check);
   const { byPointer, diagnostics } = useMemo((): LocatedErrors => {
@@ -83,11 +85,7 @@ function ContentEditor({
   const [error] = validation?.errors ?? [];
   const disabledReason = !parsed.root
     ? `Invalid JSON: ${diagnostics[0]?.message}`
-    : !isInputComplete
-      ? 'Some fields have incomplete input'
-      : error
-        ? formatErrorWithPath(error)
-        : undefined;
+    : (incompleteReason ?? (error && formatErrorWithPath(error)));
   const isValidated = !parsed.root || !isInputComplete || validation?.text === text;
   useEffect(
     () => onValidated({ disabledReason, isValidated, text: validation?.text }),

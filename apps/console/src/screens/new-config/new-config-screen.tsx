@@ -211,8 +211,9 @@ function findDisabledReason({ key, schemaId, isImporting, validity }: NewConfig)
 
 function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig } & StackProps) {
   const { projectId, key, schemaId, editSession, validity, discard } = form;
+  const { document } = editSession;
   const navigate = useNavigate();
-  const buildConfig = () => ({ key, schemaId, content: new JsonText(editSession.document.text) });
+  const buildConfig = () => ({ key, schemaId, content: new JsonText(document.text) });
   const create = useAction({
     mutationFn: (intent: WriteIntent) => {
       const body = { ...buildConfig(), ...intent };
@@ -240,7 +241,7 @@ function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig }
   const dryRun = useDryRun(content ? [{ projectId, key, operation: 'create', schemaId, content }] : []);
   return (
     <>
-      <OfferSecrets contentOf={() => editSession.document} />
+      <OfferSecrets contentOf={() => ({ text: document.text, replace: (text) => document.reset(text) })} />
       <Stack {...buttonRowProps}>
         <PublishActions
           dryRun={dryRun}

@@ -1,17 +1,18 @@
 import { anyJsonSchemaId, chooseSchemaName } from '@config-guardian/values';
-import { Anchor, Group, Select } from '@mantine/core';
+import { Anchor, Group } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { useAction } from '../../api/actions';
 import { delegationQuery } from '../../api/delegation';
-import { projectPermissionsQuery, schemasQuery, queryClient } from '../../api/queries';
+import { projectPermissionsQuery, schemaQuery, schemasQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { searchSchemas } from '../../api/search-schemas';
 import { JsonText } from '../../json/json-text';
 import { TextLink } from '../../ui/links';
 import { notifyError } from '../../ui/notices';
+import { SearchSelect } from '../../ui/search-select';
 import { useBaseProjectId, useSchemaPermissions, toOwnerField, useOwnerName } from '../schemas/owners';
 
 const permissiveSchemaName = 'Anything';
@@ -73,9 +74,7 @@ interface SchemaChoiceProps {
 
 /** Selects a config's schema. */
 export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) {
-  const [search, setSearch] = useState('');
-  const [selectedLabel, setSelectedLabel] = useState<string>();
-  const query = search === selectedLabel ? '' : search;
+  const [query, setQuery] = useState('');
   const [debouncedQuery] = useDebouncedValue(query, 200);
   const { data: matchingSchemas = [], isPlaceholderData } = useInfiniteQuery(schemasQuery(debouncedQuery));
   // The server also searches descriptions, so its results are shown unfiltered. Until it responds, filter the previous
@@ -89,26 +88,24 @@ export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) 
   const offered = matchingSchemas.filter(
     (schema) => !isEditor || !schema.projectId || schema.projectId === baseProjectId,
   );
+  const isListed = value === null || offered.some(({ id }) => id === value);
+  const { data: selected } = useQuery({ ...schemaQuery(value ?? ''), enabled: !isListed });
+  const options = isListed || !selected ? offered : [selected, ...offered];
   const permissiveSchema = usePermissiveSchema(projectId, onChange);
   return (
     <div>
-      <Select
+      <SearchSelect
         label="Schema"
         description="Every change to the config is validated against it"
         placeholder="Select a schema"
-        searchable
         clearable
         clearButtonProps={{ 'aria-label': 'Clear schema' }}
         nothingFoundMessage={query ? 'No matching schemas' : 'No schemas yet'}
-        data={offered.map(({ id, name }) => ({ value: id, label: name }))}
-        filter={isFresh ? ({ options }) => options : undefined}
-        searchValue={search}
-        onSearchChange={setSearch}
+        data={options.map(({ id, name }) => ({ value: id, label: name }))}
+        filter={isFresh ? (input) => input.options : undefined}
+        onQueryChange={setQuery}
         value={value}
-        onChange={(schemaId, option) => {
-          setSelectedLabel(option?.label);
-          onChange(schemaId);
-        }}
+        onChange={onChange}
       />
       {value === null && (canCreate || permissiveSchema.isAvailable) && (
         <Group gap="md" mt={6}>

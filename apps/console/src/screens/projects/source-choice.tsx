@@ -1,5 +1,5 @@
-import { Select } from '@mantine/core';
 import type { Project } from '../../ui/project-family';
+import { SearchSelect } from '../../ui/search-select';
 
 interface SourceChoiceProps {
   readonly sources: readonly Project[];
@@ -10,12 +10,11 @@ interface SourceChoiceProps {
 
 /** Selects the project whose setup a new project copies. */
 export const SourceChoice = ({ sources, isRequired, value, onChange }: SourceChoiceProps) => (
-  <Select
+  <SearchSelect
     label="Set it up like"
     description="Copies the environments, roles, protection and safeguards, but no configs or secrets."
     placeholder={isRequired ? 'Select a project' : 'Optional'}
     required={isRequired}
-    searchable
     clearable={!isRequired}
     clearButtonProps={{ 'aria-label': 'Clear the project to copy' }}
     data={sources.map(({ id, name }) => ({ value: id, label: name }))}

@@ -41,7 +41,7 @@ export function ChangeOwner(props: ChangeOwnerProps) {
 function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { readonly onClose: () => void }) {
   const pin = usePinned(schema);
   const { id: schemaId, name, content, projectId, version: expectedVersion } = pin.record;
-  const [owner, setOwner] = useState<Owner>(projectId);
+  const [owner, setOwner] = useState<Owner | undefined>(projectId);
   const changeOwner = useChange(
     (next: Owner, header) => {
       const body = { content: new JsonText(content.text), projectId: next, expectedVersion };
@@ -72,9 +72,9 @@ function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { rea
             Cancel
           </Button>
           <Button
-            onClick={() => changeOwner.mutate(owner)}
+            onClick={() => owner !== undefined && changeOwner.mutate(owner)}
             loading={changeOwner.isPending}
-            disabled={owner === projectId || pin.isOutdated}
+            disabled={owner === undefined || owner === projectId || pin.isOutdated}
           >
             Save
           </Button>

@@ -51,6 +51,22 @@ describe('the owner of a new schema', () => {
     await owner('mail');
   });
 
+  it('is what the input shows, not the selection that was typed over', async () => {
+    const { user, owner } = await renderOwnerChoice({ roles: [mail, shop] }, 'staging');
+    await owner('shop');
+    const input = queryOwnerSelect() as HTMLInputElement;
+    await user.clear(input);
+    await user.type(input, 'the ma');
+    await owner('undefined');
+    expect(input.validationMessage).toBe('Select one of the options.');
+    await user.keyboard('il{Enter}');
+    await owner('mail');
+    await user.clear(input);
+    await user.keyboard('the shop{Tab}');
+    await owner('shop');
+    expect([input.value, input.validationMessage]).toEqual(['the shop', '']);
+  });
+
   it('must be selected if the user administers several projects', async () => {
     const { owner } = await renderOwnerChoice({ roles: [mail, shop] });
     await owner('undefined');

@@ -52,12 +52,12 @@ export function useProposedSchemaName(projectId: string | undefined, configKey: 
 
 /** The owner of a new schema, and a setter. The owner is undefined if the user has to select one. */
 export function useNewOwner(forProjectId: string | undefined) {
-  const [selectedOwner, setSelectedOwner] = useState<Owner>();
+  const [choice, setChoice] = useState<{ readonly owner: Owner | undefined }>();
   const { isAdmin, adminProjects, canEdit } = useSchemaPermissions();
   const baseProjectId = useBaseProjectId(forProjectId);
   const defaultOwner = isAdmin ? null : adminProjects.length === 1 ? adminProjects[0]?.projectId : undefined;
   const suggestedOwner = forProjectId === undefined ? defaultOwner : canEdit(baseProjectId) ? baseProjectId : undefined;
-  return [selectedOwner === undefined ? suggestedOwner : selectedOwner, setSelectedOwner] as const;
+  return [choice ? choice.owner : suggestedOwner, (owner: Owner | undefined) => setChoice({ owner })] as const;
 }
 
 /** The owner field of a create-schema request. */

@@ -169,7 +169,7 @@ interface PublishSchemaProps extends EditorProps {
 }
 
 function PublishSchema({ current: { id: schemaId, version }, editSession, draft, matchesBase }: PublishSchemaProps) {
-  const { text, parsed, isInputComplete } = draft;
+  const { text, parsed, inputError } = draft;
   /** The version that the edit is based on, so that publishing cannot overwrite a newer one. */
   const base = useSubject(editSession.base);
   const [note, setNote] = useInputState('');
@@ -196,13 +196,13 @@ function PublishSchema({ current: { id: schemaId, version }, editSession, draft,
   // Clear the last error when the base version changes, because the error no longer applies.
   // oxlint-disable-next-line react/exhaustive-deps -- Depending on `save` would clear each error as soon as it appears.
   useEffect(() => save.reset(), [base]);
-  const disabledReason = [
-    !isInputComplete && 'Some fields have incomplete input',
-    matchesBase && 'No changes',
-    !parsed.root && 'Invalid JSON',
-    version > base.version && 'Merge the newer version first',
-    impact.isBreaking && 'Fix these configs or loosen the schema first',
-  ].find((reason) => reason !== false);
+  const disabledReason =
+    inputError ??
+    [
+      matchesBase && 'No changes',
+      version > base.version && 'Merge the newer version first',
+      impact.isBreaking && 'Fix these configs or loosen the schema first',
+    ].find((reason) => reason !== false);
   const { trigger, isWaiting } = useDeferredAction(impact.isValidated, () => {
     if (disabledReason === undefined) save.mutate(undefined);
   });

@@ -2,6 +2,8 @@ import type { Diagnostic } from '@codemirror/lint';
 import { useEffect, useMemo } from 'react';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../editing/document/edit-session';
+import { describeIncomplete } from '../../editing/document/incomplete-input';
+import { findContradiction } from '../../editing/schema-table/contradictions';
 import type { Owner } from './owners';
 
 export type SchemaDraft = ReturnType<typeof useSchemaDraft>;
@@ -9,19 +11,19 @@ export type SchemaDraft = ReturnType<typeof useSchemaDraft>;
 /** Follows the schema in an edit session, and saves it as a draft. */
 export function useSchemaDraft(editSession: EditSession) {
   const { text, parsed } = useSubject(editSession.document.view);
-  const isInputComplete = useSubject(editSession.document.incompleteFields).size === 0;
+  const incompleteReason = describeIncomplete(useSubject(editSession.document.incompleteFields));
+  const inputError = parsed.root ? (incompleteReason ?? findContradiction(parsed.root)) : 'Invalid JSON';
   const diagnostics = useMemo(
     (): readonly Diagnostic[] => parsed.syntaxErrors.map((error) => ({ ...error, severity: 'error' })),
     [parsed.syntaxErrors],
   );
   useEffect(() => editSession.autosave(), [editSession]);
-  return { text, parsed, isInputComplete, diagnostics };
+  return { text, parsed, inputError, diagnostics };
 }
 
 /** Returns the reason why the schema cannot be created yet, if any. */
 export function validateNewSchema(name: string, draft: SchemaDraft, owner: Owner | undefined): string | undefined {
   if (!name) return 'Enter a name';
-  if (!draft.isInputComplete) return 'Some fields have incomplete input';
-  if (!draft.parsed.root) return 'Invalid JSON';
+  if (draft.inputError) return draft.inputError;
   return owner === undefined ? 'Select an owner' : undefined;
 }

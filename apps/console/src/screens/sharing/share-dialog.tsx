@@ -1,4 +1,4 @@
-import { Button, Checkbox, Select, Stack, TextInput } from '@mantine/core';
+import { Button, Checkbox, Stack, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -9,6 +9,7 @@ import { listedNameOf } from '../../ui/environment';
 import { ErrorAlert } from '../../ui/error-alert';
 import { FormDialog } from '../../ui/form-dialog';
 import type { Project } from '../../ui/project-family';
+import { SearchSelect } from '../../ui/search-select';
 import { StatusBadge } from '../../ui/status-badge';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
@@ -53,10 +54,8 @@ export function ShareDialog({ projectId, configKey, onClose }: ShareDialogProps)
   const [consumerBaseIds, setConsumerBaseIds] = useState<readonly string[]>([]);
   const [excludedIds, setExcludedIds] = useState<readonly string[]>([]);
   const [typedId, setTypedId] = useInputState('');
-  const [search, setSearch] = useState('');
   const addConsumer = (id: string | null): void => {
     if (id !== null) setConsumerBaseIds([...consumerBaseIds, id]);
-    setSearch('');
   };
   const choices = Array.from(consumerNames, ([value, label]) => ({ value, label }))
     .filter(({ value }) => !consumerBaseIds.includes(value))
@@ -96,15 +95,12 @@ export function ShareDialog({ projectId, configKey, onClose }: ShareDialogProps)
     >
       <p>A consumer’s API keys can read this config, including its secrets.</p>
       {query.error && <ErrorAlert error={query.error} onRetry={() => void query.refetch()} />}
-      <Select
+      <SearchSelect
         label="Add a project"
         description="Environments with the same name are paired."
-        searchable
         data-autofocus
         data={choices}
         value={null}
-        searchValue={search}
-        onSearchChange={setSearch}
         onChange={addConsumer}
       />
       <Stack gap="xs">

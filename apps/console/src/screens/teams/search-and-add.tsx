@@ -1,18 +1,16 @@
-import { Group, Select } from '@mantine/core';
+import { Autocomplete, Group } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useState } from 'react';
+import { useAction } from '../../api/actions';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
+import type { Membership } from './team-membership';
+import { useAddToTeam } from './team-membership';
 
 const debounceMs = 200;
 
-interface Option {
-  readonly value: string;
-  readonly label: string;
-}
-
-/** The state of a `SearchAndAdd`. The caller loads the options for `term`. */
+/** The state of a `SearchAndAdd`. The caller loads the suggestions for `term`. */
 export function useOptionSearch() {
   const [text, setText] = useState('');
   const [term] = useDebouncedValue(text.trim(), debounceMs);
@@ -22,42 +20,39 @@ export function useOptionSearch() {
 interface SearchAndAddProps {
   readonly label: string;
   readonly placeholder: string;
-  readonly nothingFound: string;
   readonly search: ReturnType<typeof useOptionSearch>;
-  readonly options: readonly Option[];
-  /** Why the options could not be loaded. */
+  readonly suggestions: readonly string[];
+  /** Why the suggestions could not be loaded. */
   readonly error: Error | null;
-  readonly isAdding: boolean;
-  readonly onAdd: (option: Option, onSuccess: () => void) => void;
+  /** Looks up the exact name, and throws if it does not exist. */
+  readonly findMembership: (name: string) => Promise<Membership>;
 }
 
-/** Picks a user or a team from a list that the server searches, and adds it. */
-export function SearchAndAdd({ search, options, error, isAdding, onAdd, ...texts }: SearchAndAddProps) {
-  const [selected, setSelected] = useState<Option | null>(null);
-  const clear = (): void => {
-    setSelected(null);
-    search.setText('');
-  };
+/** Adds the user or the team whose name the input shows. A suggestion only fills in that name. */
+export function SearchAndAdd({ search, suggestions, error, findMembership, ...texts }: SearchAndAddProps) {
+  const { text, setText } = search;
+  const add = useAddToTeam();
+  const onSuccess = (): void => setText((current) => (current === text ? '' : current));
+  const find = useAction({
+    mutationFn: findMembership,
+    onSuccess: (membership) => add.start({ ...membership, onSuccess }),
+  });
+  const shownError = find.error ?? error;
   return (
-    <Form onSubmit={() => selected && onAdd(selected, clear)}>
+    <Form onSubmit={() => find.mutate(text.trim())}>
       <Group align="flex-end" gap="sm" maw="32rem" wrap="nowrap">
-        <Select
-          label={texts.label}
-          placeholder={texts.placeholder}
-          nothingFoundMessage={texts.nothingFound}
-          flex={1}
-          searchable
-          data={options}
-          searchValue={search.text}
-          onSearchChange={search.setText}
-          value={selected?.value ?? null}
-          onChange={(_value, option) => setSelected(option)}
-        />
-        <ChangeButton type="submit" variant="default" loading={isAdding} disabled={!selected}>
+        <Autocomplete {...texts} flex={1} spellCheck={false} data={suggestions} value={text} onChange={setText} />
+        <ChangeButton
+          type="submit"
+          variant="default"
+          loading={find.isPending || add.isPending}
+          disabled={text.trim() === ''}
+        >
           Add
         </ChangeButton>
       </Group>
-      {error && <ErrorAlert error={error} />}
+      {shownError && <ErrorAlert error={shownError} />}
+      {add.dialog}
     </Form>
   );
 }

@@ -5,7 +5,7 @@ import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { currentUserQuery, usersQuery } from '../../api/queries';
+import { currentUserQuery, fetchAllPages, usersQuery } from '../../api/queries';
 import { teamQuery } from '../../api/teams';
 import { Avatar } from '../../ui/avatar';
 import { ConfirmButton } from '../../ui/confirm-button';
@@ -19,7 +19,7 @@ import { UserText } from '../../ui/user-text';
 import { ProjectRoleCells } from './project-role-cells';
 import { groupByProject } from './roles-by-project';
 import { SearchAndAdd, useOptionSearch } from './search-and-add';
-import { RemoveFromTeam, useAddToTeam } from './team-membership';
+import { RemoveFromTeam } from './team-membership';
 
 type TeamDetail = ApiSchemas['TeamDetailDto'];
 
@@ -100,25 +100,29 @@ function Team({ team, canManage }: { team: TeamDetail; canManage: boolean }) {
   );
 }
 
+async function findUser(email: string) {
+  const users = await fetchAllPages((cursor) =>
+    dataOf(api.GET('/v1/users', { params: { query: { q: email, limit: 200, cursor } } })),
+  );
+  const user = users.find((each) => each.email === email.toLowerCase());
+  if (!user)
+    throw new Error(`No user has the address ${email}. Check the spelling, or create the account under Users.`);
+  return user;
+}
+
 function AddTeamMember({ team }: { team: TeamDetail }) {
   const search = useOptionSearch();
   const { data: users = [], error } = useInfiniteQuery(usersQuery(search.term));
-  const add = useAddToTeam();
   const candidates = users.filter(({ id }) => !team.members.some(({ userId }) => userId === id));
   return (
-    <>
-      <SearchAndAdd
-        label="Add a member"
-        placeholder="Email address"
-        nothingFound="No other user matches. Create the account under Users."
-        search={search}
-        options={candidates.map(({ id, email }) => ({ value: id, label: email }))}
-        error={error}
-        isAdding={add.isPending}
-        onAdd={({ value: id, label: email }, onSuccess) => add.start({ team, user: { id, email }, onSuccess })}
-      />
-      {add.dialog}
-    </>
+    <SearchAndAdd
+      label="Add a member"
+      placeholder="Email address"
+      search={search}
+      suggestions={candidates.map(({ email }) => email)}
+      error={error}
+      findMembership={async (email) => ({ team, user: await findUser(email) })}
+    />
   );
 }
 

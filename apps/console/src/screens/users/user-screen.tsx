@@ -7,7 +7,7 @@ import { hasCode } from '../../api/problem';
 import { currentUserQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import type { Team } from '../../api/teams';
-import { teamsQuery, userAccessQuery, userQuery } from '../../api/teams';
+import { findTeam, teamsQuery, userAccessQuery, userQuery } from '../../api/teams';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
@@ -19,7 +19,7 @@ import { ProjectRoleCells } from '../teams/project-role-cells';
 import type { Grant } from '../teams/roles-by-project';
 import { groupByProject } from '../teams/roles-by-project';
 import { SearchAndAdd, useOptionSearch } from '../teams/search-and-add';
-import { RemoveFromTeam, useAddToTeam } from '../teams/team-membership';
+import { RemoveFromTeam } from '../teams/team-membership';
 
 type User = ApiSchemas['UserDto'];
 type TeamWithRoles = Team & { readonly roles: readonly Grant[] };
@@ -109,22 +109,16 @@ function TeamTable({ user, teams, canManage }: { user: User; teams: readonly Tea
 function AddToTeam({ user, currentTeams }: { user: User; currentTeams: readonly Team[] }) {
   const search = useOptionSearch();
   const { data: teams = [], error } = useInfiniteQuery(teamsQuery(search.term));
-  const add = useAddToTeam();
   const candidates = teams.filter(({ id }) => !currentTeams.some((team) => team.id === id));
   return (
-    <>
-      <SearchAndAdd
-        label="Add to a team"
-        placeholder="Team name"
-        nothingFound="No other team matches."
-        search={search}
-        options={candidates.map(({ id, name }) => ({ value: id, label: name }))}
-        error={error}
-        isAdding={add.isPending}
-        onAdd={({ value: id, label: name }, onSuccess) => add.start({ team: { id, name }, user, onSuccess })}
-      />
-      {add.dialog}
-    </>
+    <SearchAndAdd
+      label="Add to a team"
+      placeholder="Team name"
+      search={search}
+      suggestions={candidates.map(({ name }) => name)}
+      error={error}
+      findMembership={async (name) => ({ team: await findTeam(name), user })}
+    />
   );
 }
 

@@ -11,10 +11,12 @@ import {
   projectPermissionsQuery,
   queryClient,
 } from '../../api/queries';
+import { useSubject } from '../../api/subject';
 import { teamRolesQuery } from '../../api/teams';
 import { valuesRevisionQuery } from '../../api/values';
 import type { ValueColumn, ValuesFilter } from '../../api/values';
 import { useDrafts } from '../../editing/document/drafts';
+import { describeIncomplete } from '../../editing/document/incomplete-input';
 import { useProjectFamily } from '../../ui/project-family';
 import { Empty } from '../../ui/empty';
 import { byStage, EnvironmentBadge } from '../../ui/environment';
@@ -27,7 +29,7 @@ import { Screen } from '../../ui/screen';
 import { UserText } from '../../ui/user-text';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
 import { defaultColumns } from './column-choices';
-import { isReviewShortcut, waitForEdits } from './field-value';
+import { incompleteCells, isReviewShortcut, waitForEdits } from './field-value';
 import { FilterContext } from './table-context';
 import type { TableDialog, TableScope } from './table-context';
 import { ProjectMenu } from './table-menu';
@@ -173,13 +175,18 @@ function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'pr
   const folders = useFolders(filter);
   const list = useValuePages(projectId, filter, folders.folding);
   const drafts = useDrafts(...readable.map(({ id }) => id));
+  const incompleteReason = describeIncomplete(useSubject(incompleteCells));
+  const review = async (): Promise<void> => {
+    await waitForEdits();
+    if (incompleteCells.get().size === 0) openDialog({ type: 'drafts' });
+  };
   useWindowEvent('keydown', (event) => {
     if (!isReviewShortcut(event)) return;
     const hasDialog = document.querySelector('[role="dialog"]') !== null;
     // Ctrl+Enter submits a dialog, and opens a link in a new tab.
     if (event.key === 'Enter' && (hasDialog || event.target instanceof HTMLAnchorElement)) return;
     event.preventDefault();
-    if (!hasDialog) void waitForEdits().then(() => openDialog({ type: 'drafts' }));
+    if (!hasDialog) void review();
   });
   const family = useProjectFamily(projectId);
   const targets = usePromotionTargets(family);
@@ -195,15 +202,15 @@ function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'pr
       {(firstPage?.total !== 0 || q || prefix || firstPage.filter.q || firstPage.filter.prefix) && (
         <TableToolbar readable={readable} shown={shown} isDiffering={filter.differing} />
       )}
-      {drafts.length > 0 && (
+      {(drafts.length > 0 || incompleteReason) && (
         // The bar is shown below the table, but precedes it so that Tab reaches it without passing every row.
         <div className="drafts-bar" role="region" aria-label="Drafts">
-          <span role="status">{formatCount(drafts.length, 'unpublished draft')}</span>
+          <span role="status">{incompleteReason ?? formatCount(drafts.length, 'unpublished draft')}</span>
           {hasEnvironments &&
             readable
               .filter(({ id }) => drafts.some((draft) => draft.projectId === id))
               .map((column) => <EnvironmentBadge key={column.id} project={column} />)}
-          <Button title="Ctrl+S" onClick={() => openDialog({ type: 'drafts' })}>
+          <Button title="Ctrl+S" disabled={incompleteReason !== undefined} onClick={() => void review()}>
             Review drafts
           </Button>
         </div>

@@ -26,6 +26,13 @@ describe('a draft that the table edits', () => {
     expect(readDraft()).toEqual([2, { host: 'b', timeout: 7 }]);
   });
 
+  it('takes an edit of another field during a conflict, and merges once an edit resolves it', async () => {
+    await editField(config, 3, '/retries', '2');
+    expect(readDraft()).toEqual([1, { host: 'a', timeout: 7, retries: 2 }]);
+    await editField(config, 3, '/timeout', '60');
+    expect(readDraft()).toEqual([3, { host: 'b', timeout: 60, retries: 2 }]);
+  });
+
   it('stays discarded if that happens during a merge', async () => {
     const merge = rebaseDraft(config, 2);
     deleteDraft(config);
@@ -34,10 +41,11 @@ describe('a draft that the table edits', () => {
   });
 
   it.each([
+    // The later merge would not see an edit to the base version's value, and would replace it with theirs.
     ['conflicts with your draft', 3, '/host'],
     ['its parent is not an object', 1, '/host/name'],
   ])('is kept after the error "%s"', async (message, version, pointer) => {
-    await expect(editField(config, version, pointer, '"c"')).rejects.toThrow(message);
+    await expect(editField(config, version, pointer, '"a"')).rejects.toThrow(message);
     expect(readDraft()).toEqual(unchanged);
   });
 

@@ -2,7 +2,11 @@ import type { ValueSummary } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { Subject } from '../../api/subject';
 import type { ValueField } from '../../api/values';
+import type { IncompleteInputs } from '../../editing/document/edited-document';
+import { useTrackedInput } from '../../editing/document/incomplete-input';
 import { Icon } from '../../ui/icons';
 import { notifyError } from '../../ui/notices';
 import { needsQuotes, revealBidiControls } from '../../ui/user-text';
@@ -21,13 +25,15 @@ interface FieldValueProps extends CellAddress {
 let lastEdit = Promise.resolve();
 export const waitForEdits = (): Promise<void> => lastEdit;
 
+export const incompleteCells = new Subject<IncompleteInputs>(new Map());
+
 export const isReviewShortcut = ({ key, ctrlKey, metaKey }: KeyboardEvent): boolean =>
   (ctrlKey || metaKey) && ['s', 'enter'].includes(key.toLowerCase());
 
 /** One value: a switch, a button that edits it in place, or a link to the editor if it does not fit in a line. */
 export function FieldValue({ edited, ...cell }: FieldValueProps) {
   const { row, column, position, field } = cell;
-  const [isEditing, setIsEditing] = useState(false);
+  const [input, setInput] = useState<CellInput>();
   const button = useRef<HTMLButtonElement>(null);
   const [value, version] = [edited ?? field.values[position], row.cells[position]?.version];
   if (!value || !version) return null;
@@ -35,8 +41,11 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
   const label = labelOf(cell);
   const canEdit = column.canEdit && !row.cells[position]?.source;
   const config = { projectId: column.id, key: row.key };
-  const save = (json: string, pointer = field.pointer): void =>
-    enqueue(async () => (await import('./field-edits')).editField(config, version, pointer, json));
+  const save = (json: string, pointer = field.pointer, onFailure?: () => void): void =>
+    enqueue(async () => (await import('./field-edits')).editField(config, version, pointer, json), onFailure);
+  // The input closes before the draft is written, so that typing can continue. A failure reopens it, and must have
+  // rendered when `waitForEdits` resolves.
+  const reopen = (text: string): void => flushSync(() => setInput({ text, error: 'Not saved' }));
   if (kind === 'boolean') return <CellSwitch label={label} isOn={preview === 'true'} canEdit={canEdit} onSave={save} />;
   if (flag)
     return (
@@ -73,18 +82,20 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
         ref={button}
         {...props}
         aria-label={`Edit ${label}: ${text}`}
-        onClick={() => setIsEditing(true)}
+        onClick={() => setInput(input ?? { text: preview })}
       >
         {text}
       </button>
-      {isEditing && (
+      {input && (
         <ValueInput
           label={label}
           kind={inputKind}
-          initialText={preview}
-          onSave={save}
+          savedText={preview}
+          input={input}
+          onChange={setInput}
+          onSave={(json) => save(json, field.pointer, () => reopen(input.text))}
           onClose={(returnsFocus) => {
-            setIsEditing(false);
+            setInput(undefined);
             if (returnsFocus) button.current?.focus();
           }}
         />
@@ -151,8 +162,11 @@ function inheritedKindOf({ values }: ValueField): ValueSummary['kind'] {
   return kinds.includes('secret') ? 'secret' : (kinds[0] ?? 'unset');
 }
 
-function enqueue(edit: () => Promise<void>): void {
-  lastEdit = lastEdit.then(edit).catch(notifyError);
+function enqueue(edit: () => Promise<void>, onFailure?: () => void): void {
+  lastEdit = lastEdit.then(edit).catch((error: unknown) => {
+    notifyError(error);
+    onFailure?.();
+  });
 }
 
 function displayTextOf({ kind, preview, flag }: ValueSummary): string {
@@ -162,29 +176,37 @@ function displayTextOf({ kind, preview, flag }: ValueSummary): string {
   return revealBidiControls(isAmbiguous ? JSON.stringify(preview) : preview.replaceAll(/\s*\n\s*/g, ' ↵ '));
 }
 
+interface CellInput {
+  readonly text: string;
+  readonly error?: string;
+}
+
 interface ValueInputProps {
   readonly label: string;
   readonly kind: ValueSummary['kind'];
-  readonly initialText: string;
+  readonly savedText: string;
+  readonly input: CellInput;
+  readonly onChange: (input: CellInput) => void;
   readonly onSave: (json: string) => void;
   readonly onClose: (returnsFocus: boolean) => void;
 }
 
-/** Saves on Enter and on blur. Invalid text stays in the input until it is fixed or cancelled with Escape. */
-function ValueInput({ label, kind, initialText, onSave, onClose }: ValueInputProps) {
-  const [text, setText] = useState(initialText);
-  const [error, setError] = useState<string>();
+/** Saves on Enter and on blur. Invalid text stays and blocks the review, until it is fixed or cancelled with Escape. */
+function ValueInput({ label, kind, savedText, input: { text, error }, onChange, onSave, onClose }: ValueInputProps) {
+  useTrackedInput(incompleteCells, label, error !== undefined);
   const isClosed = useRef(false);
   const close = (returnsFocus: boolean): void => {
     isClosed.current = true;
+    // Clear the error first, or closing would be reported as a loss.
+    if (error !== undefined) flushSync(() => onChange({ text }));
     onClose(returnsFocus);
   };
   const commit = (returnsFocus: boolean): void => {
     if (isClosed.current) return;
-    if (text === initialText) return close(returnsFocus);
+    if (text === savedText) return close(returnsFocus);
     const json = kind === 'string' ? JSON.stringify(text) : text.trim();
     if (parseIfValid(json) === undefined || (kind === 'number' && !/^-?\d/.test(json)))
-      return setError(kind === 'number' ? 'Enter a number' : 'Enter valid JSON');
+      return onChange({ text, error: kind === 'number' ? 'Enter a number' : 'Enter valid JSON' });
     onSave(json);
     close(returnsFocus);
   };
@@ -193,15 +215,12 @@ function ValueInput({ label, kind, initialText, onSave, onClose }: ValueInputPro
       <input
         aria-label={label}
         aria-invalid={error !== undefined}
-        autoFocus
+        autoFocus={error === undefined}
         autoCapitalize="off"
         spellCheck={false}
         value={text}
         onFocus={({ currentTarget }) => currentTarget.select()}
-        onChange={({ currentTarget }) => {
-          setText(currentTarget.value);
-          setError(undefined);
-        }}
+        onChange={({ currentTarget }) => onChange({ text: currentTarget.value })}
         onBlur={() => commit(false)}
         onKeyDown={(event) => {
           const isCommit = event.key === 'Enter' || isReviewShortcut(event.nativeEvent);

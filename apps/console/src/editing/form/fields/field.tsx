@@ -27,7 +27,7 @@ import {
   subschemaForValue,
   keywordsOf,
 } from '../../schema/subschema';
-import { FieldFrame } from './field-frame';
+import { FieldFrame, titleOf } from './field-frame';
 import type { Choice } from '../../schema/subschema';
 
 /** Whether the schema marks the value as sensitive. */
@@ -230,7 +230,7 @@ function RawJsonField(props: FieldProps) {
   // An external change to the value, such as an undo, discards the typed text.
   const typedText = pending?.baseValue === compact(current) ? pending.typedText : undefined;
   const syntaxError = typedText === undefined ? undefined : parseJson(typedText).syntaxErrors[0];
-  useIncompleteInput(syntaxError !== undefined);
+  useIncompleteInput(titleOf(props.subschema) ?? props.label, syntaxError !== undefined);
   const change = (next: string): void => {
     const isJson = parseJson(next).root !== undefined;
     setPending({ typedText: next, baseValue: compact(isJson ? next : current) });

@@ -66,7 +66,11 @@ export function FlagField({ flag, ...props }: FieldProps & { readonly flag: Flag
           </div>
           <IdsInput label="Always on for" ids={[...flag.allow]} onChange={(ids) => change('allow', ids)} />
           <IdsInput label="Always off for" ids={[...flag.deny]} onChange={(ids) => change('deny', ids)} />
-          <PercentInput percent={flag.percent} onChange={(percent) => change('percent', percent)} />
+          <PercentInput
+            flagName={props.label}
+            percent={flag.percent}
+            onChange={(percent) => change('percent', percent)}
+          />
           {configKey && <IdTester flag={flag} name={configKey + pointerOf(path)} />}
         </div>
       )}
@@ -122,12 +126,18 @@ function parsePercent(text: string): number | undefined {
   return isPercent(percent) ? percent : undefined;
 }
 
-function PercentInput({ percent, onChange }: { readonly percent: number; readonly onChange: (next: number) => void }) {
+interface PercentInputProps {
+  readonly flagName: string;
+  readonly percent: number;
+  readonly onChange: (next: number) => void;
+}
+
+function PercentInput({ flagName, percent, onChange }: PercentInputProps) {
   const { isReadOnly } = useForm();
   const [typed, setTyped] = useState<{ readonly text: string; readonly percent: number }>();
   const text = typed?.percent === percent ? typed.text : String(percent);
   const isInvalid = parsePercent(text) === undefined;
-  useIncompleteInput(isInvalid);
+  useIncompleteInput(`the percent of ${flagName}`, isInvalid);
   const change = (input: string): void => {
     const next = parsePercent(input);
     setTyped({ text: input, percent: next ?? percent });

@@ -12,7 +12,7 @@ import { FieldMarks } from './field-marks';
 import { AbsentField, requiredHint, titleOf } from './field-frame';
 import { childSubschema, keywordsOf, declaredKinds, subschemaForValue } from '../../schema/subschema';
 import { isBlankNumber, initialValue } from '../../schema/initial-value';
-import { useErrorAt, useForm } from '../form-context';
+import { useErrorAt, useForm, useIncompleteInput } from '../form-context';
 import { KindChoice } from './kind-choice';
 import { ClearButton } from './null-field';
 import { RemoveButton } from './remove-button';
@@ -190,6 +190,7 @@ function NewField({ path, subschema, existingNames }: NewFieldProps) {
   const { edit, isReadOnly, justAdded } = useForm();
   const [name, setName] = useState<string>();
   const [kind, setKind] = useState<Kind | 'flag'>();
+  useIncompleteInput(`the new field ${name}`, Boolean(name));
   const { additionalProperties, unevaluatedProperties, patternProperties } = keywordsOf(subschema);
   const forbidsAdditionalFields = (additionalProperties ?? unevaluatedProperties) === false && !patternProperties;
   if (isReadOnly) return null;

@@ -136,7 +136,7 @@ export function NumberField({ isNumberRequired, ...props }: TypedFieldProps & { 
   const [incompleteInput, setIncompleteInput] = useState<{ readonly typedText: string; readonly baseValue: string }>();
   // An external change to the value, such as an undo, discards the typed text.
   const typedText = incompleteInput?.baseValue === current ? incompleteInput.typedText : undefined;
-  useIncompleteInput(typedText !== undefined);
+  useIncompleteInput(titleOf(props.subschema) ?? props.label, typedText !== undefined);
   const change = (input: string): void => {
     // Digits typed after a lone 0 replace it: 03000 is not a JSON number.
     const next = (typedText ?? current) === '0' ? input.replace(/^0(?=[\d-])/, '') : input;
@@ -202,13 +202,15 @@ const MoveToSecret = lazy(async () => ({ default: (await import('../../secret-in
 /** Offers to move a string to a secret. If the schema marks it as sensitive, also warns who can read it. */
 function MoveToSecretButton({ path, label, json, subschema, isConfidential }: Omit<TypedFieldProps, 'kinds'>) {
   const projectSecrets = useProjectSecrets();
-  const { edit, isReadOnly, justAdded } = useForm();
+  const { edit, history, isReadOnly, justAdded } = useForm();
   const [isOpen, setIsOpen] = useState(false);
   if (!projectSecrets || isReadOnly) return null;
   const text = String(json.node.value);
   const setReference = (name: string): void => {
     justAdded.pointer = pointerOf(path);
     edit((source) => setValue(source, path, referenceTo(name)));
+    // An undo would show the secret's value, and store it in the draft.
+    history.clearHistory();
   };
   return (
     <>

@@ -88,7 +88,7 @@ describe('secret references in a form', () => {
     expect(screen.queryByRole('combobox', { name: 'user' })).toBeNull();
   });
 
-  it('moves a string to a secret and leaves a reference', async () => {
+  it('moves a string to a secret and leaves a reference that cannot be undone', async () => {
     mockApi({ 'PUT /v1/projects/shop/secrets/password': secretNamed('password') });
     const { user, document } = open('{"user": "shop", "password": "hunter2"}');
     // The warning appears only on fields that the schema marks as sensitive.
@@ -97,6 +97,7 @@ describe('secret references in a form', () => {
     expect((await screen.findByLabelText<HTMLInputElement>('Name')).value).toBe('password');
     await user.click(screen.getByRole('button', { name: 'Move to secret' }));
     await screen.findByRole('combobox', { name: 'password' });
+    document.undo();
     expect(JSON.parse(document.text)).toEqual({ user: 'shop', password: { $secret: 'password' } });
     const sent = jest.mocked(fetch).mock.calls.flatMap(([, init]) => (init?.method === 'PUT' ? init.body : []));
     expect(sent.map((body) => JSON.parse(body as string))).toEqual([{ value: 'hunter2', expectedVersion: 0 }]);
