@@ -47,6 +47,11 @@ const sentenceMatches = [
   `BinaryExpression[operator=/^[!=]==$/]${isSentence('left')}[right.raw=/[a-z] [a-z]/]`,
 ];
 
+const ownPolling = {
+  selector: 'Property[key.name=/^refetchInterval/]',
+  message: 'Queries follow the server by themselves. For data outside the replicated log, use polled().',
+};
+
 /** A separate rule, because each `no-restricted-syntax` below replaces the earlier ones for its files. */
 const noSentenceMatching = {
   create: (context) => ({
@@ -95,7 +100,8 @@ export default [
   {
     files: ['apps/console/src/**/*.{ts,tsx}'],
     languageOptions: { parser },
-    rules: { 'no-restricted-syntax': ['error', ...rawHtml] },
+    ignores: ['apps/console/src/api/freshness.ts'],
+    rules: { 'no-restricted-syntax': ['error', ...rawHtml, ownPolling] },
   },
   {
     files: ['apps/cli/src/**/*.ts', 'libs/{client,protocols,values}/src/**/*.ts'],

@@ -41,7 +41,6 @@ const esmOnly = [
   'p-timeout',
   'cockatiel',
   'commander',
-  'eventsource-parser',
   'fast-check',
   'kubernetes-models',
   '@kubernetes-models',

@@ -27,7 +27,6 @@ describeConsole("the console's editor", () => {
   let project: TestProject;
   let key: string;
   let path: string;
-  let api: string;
 
   const create = (name: string, schemaId: string, text: string) =>
     world
@@ -51,7 +50,6 @@ describeConsole("the console's editor", () => {
     key = unique('config');
     await create(key, (await world.aSchema(jsonSchema)).id, content);
     path = `/projects/${project.id}/configs/${key}`;
-    api = `/v1${path}`;
   });
 
   it('preserves neighbouring numbers when a field is edited as JSON', async () => {
@@ -111,24 +109,6 @@ describeConsole("the console's editor", () => {
     await visitor.close();
     proxy.closeAllConnections();
     proxy.close();
-  });
-
-  it('picks up a version published between loading the config and starting the watch', async () => {
-    await page.route(
-      '**/watch',
-      async (route) => {
-        await field(page, 'port').waitFor();
-        await world
-          .asAdmin('put', api)
-          .send({ content: { port: 1 }, expectedVersion: 1 })
-          .expect(200);
-        await route.continue();
-      },
-      { times: 1 },
-    );
-    await user.open(path);
-    await page.getByText('Version 2 by').waitFor();
-    expect(await field(page, 'port').inputValue()).toBe('1');
   });
 
   it('loses no keystrokes when the session expires while typing', async () => {

@@ -1,12 +1,9 @@
 import { describeDistanceFromOnset, stageOfEnvironment } from '@config-guardian/values';
 import { queryOptions } from '@tanstack/react-query';
 import type { Activity, ActivityFilter } from './activity';
+import { polled } from './freshness';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-
-/** Instances report at this interval. */
-export const healthPollIntervalMs = 5_000;
-const badgePollIntervalMs = 15_000;
 
 /** Whether the health of a change can still change. A restart starts another watch. */
 const isWatched = ({ health }: Activity): boolean =>
@@ -40,12 +37,12 @@ export const changeHealthQuery = (query: HealthFilter) =>
     queryFn: async ({ signal }): Promise<readonly Activity[]> =>
       (await dataOf(api.GET('/v1/activity', { params: { query }, signal }))).items,
     staleTime: 0,
-    refetchInterval: ({ state }) => (state.data?.some(isWatched) ? badgePollIntervalMs : false),
+    ...polled<readonly Activity[]>((changes) => (changes?.some(isWatched) ? 'slow' : 'never')),
   });
 
 /** The suspects of all ongoing failures that the user can see. `HealthAlerts` polls them on every screen. */
 export const suspectsQuery = () => ({
   ...changeHealthQuery({ worse: true, limit: 200 }),
-  staleTime: healthPollIntervalMs,
-  refetchInterval: false as const,
+  staleTime: 5_000,
+  ...polled('never'),
 });

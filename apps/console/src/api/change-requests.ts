@@ -1,5 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
+import { cheap, polled } from './freshness';
 import { api, dataOf } from './client';
 import { filteredPagedQuery, queryClient } from './queries';
 import { sendRollback } from './send-rollback';
@@ -12,10 +13,6 @@ export type ChangeItem = ApiSchemas['ChangesetItemRequestDto'];
 export type ChangeRequestInput = ApiSchemas['CreateRequestDto'];
 export type ChangeRequestState = ChangeRequest['state'];
 
-/** There is no push notification when others open or approve a change request, so poll while the page is visible. */
-const listPollIntervalMs = 30_000;
-const detailPollIntervalMs = 15_000;
-const overduePollIntervalMs = 2_000;
 const andEnvironments = { environments: 'true' } as const;
 export const closedStates: readonly (ChangeRequestState | undefined)[] = ['published', 'ended', 'withdrawn'];
 
@@ -49,9 +46,6 @@ export const projectProtectionQuery = (projectId: string) =>
 export const waitingChangeRequestsQuery = () =>
   queryOptions({
     queryKey: ['requests', 'waiting'],
-    // The title of a hidden tab shows their number.
-    refetchIntervalInBackground: true,
-    refetchInterval: listPollIntervalMs,
     queryFn: async ({ signal }) => {
       const query = { waitingFor: 'me' as const, limit: 200 };
       const { items } = await dataOf(api.GET('/v1/requests', { params: { query }, signal }));
@@ -71,7 +65,6 @@ export const activeChangeRequestsQuery = (
 ) =>
   queryOptions({
     queryKey: ['requests', 'active', projectId, key, withEnvironments],
-    refetchInterval: listPollIntervalMs,
     queryFn: async ({ signal }) => {
       const query = { only: 'active' as const, limit: 200, ...(projectId && { projectId }), ...(key && { key }) };
       return (
@@ -100,12 +93,9 @@ export const changeRequestsQuery = ({ projectId, state }: ChangeRequestFilter) =
 export const changeRequestQuery = (requestId: string) =>
   queryOptions({
     queryKey: ['request', requestId],
-    refetchInterval: ({ state: { data } }: { readonly state: { readonly data: ChangeRequestDetail | undefined } }) =>
-      closedStates.includes(data?.state) && !data?.isLive
-        ? false
-        : data && isPublicationOverdue(data)
-          ? overduePollIntervalMs
-          : detailPollIntervalMs,
+    ...cheap,
+    // Its actions depend on the time, for example on whether a schedule is due.
+    ...polled<ChangeRequestDetail>((data) => (closedStates.includes(data?.state) && !data?.isLive ? 'never' : 'slow')),
     queryFn: ({ signal }) => dataOf(api.GET('/v1/requests/{requestId}', { params: { path: { requestId } }, signal })),
   });
 

@@ -2,6 +2,7 @@ import createClient from 'openapi-fetch';
 import { nodeUrl } from './urls';
 import { readJson, writeJson } from '../json/json-text';
 import type { components, paths } from './api-types';
+import { recordLogIndex } from './log-index';
 import { login } from './login';
 import { health } from './node-health';
 import { hasCode, problemOf, unreachableProblem } from './problem';
@@ -35,8 +36,10 @@ async function send(request: Request): Promise<Response> {
       body,
       redirect: 'manual',
     }).catch(rejectAsUnreachable(signal));
+    const index = response.headers.get('X-Config-Index');
+    if (index !== null) recordLogIndex(index);
     // Nodes send this header with every successful response. A proxy's own response lacks it.
-    if (response.ok && !response.headers.has('X-Config-Index')) throw problemOf(response, undefined);
+    else if (response.ok) throw problemOf(response, undefined);
     if (response.status !== 401 || attempt > 2 || !(await isTokenError(response))) return response;
     await login.renewRejectedToken(accessToken);
   }
@@ -79,7 +82,7 @@ export const api = createClient<paths>({
   fetch: fetchExact,
 });
 
-/** Opens a streaming response: a watch stream or a file download. */
+/** Opens a streaming response, for a file download. */
 export const openStream = (path: string, signal: AbortSignal): Promise<Response> => requestOrThrow(path, { signal });
 
 /** Untyped request, for responses that have the same shape on several routes. */

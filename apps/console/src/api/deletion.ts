@@ -1,5 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
+import { expensive } from './freshness';
 import { api, requestJson, dataOf } from './client';
 import { pagedQuery } from './queries';
 
@@ -11,6 +12,7 @@ export const deletionPreviewQuery = (path: string) =>
     queryKey: ['deletion', path],
     staleTime: 0,
     gcTime: 0,
+    ...expensive,
     queryFn: ({ signal }) => requestJson<DeletionPreview>(`${path}?dryRun=true`, { method: 'DELETE', signal }),
   });
 

@@ -1,5 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api, dataOf } from './client';
+import { expensive } from './freshness';
 
 const batchSize = 100;
 
@@ -21,7 +22,12 @@ function createNameQuery(path: '/v1/people' | '/v1/deleted-users') {
     return (await batch.response)?.items.find(({ id }) => id === userId)?.name ?? null;
   };
   return (userId: string) =>
-    queryOptions({ queryKey: ['person', userId, path], staleTime: 10 * 60_000, queryFn: () => lookUp(userId) });
+    queryOptions({
+      queryKey: ['person', userId, path],
+      staleTime: 10 * 60_000,
+      ...expensive,
+      queryFn: () => lookUp(userId),
+    });
 }
 
 /** A user's display name from the identity provider, or null if there is none that the caller may see. */

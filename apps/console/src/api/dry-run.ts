@@ -1,6 +1,7 @@
 import type { Warning } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import type { ChangeItem } from './change-requests';
+import { snapshot } from './freshness';
 import { api, dataOf } from './client';
 import type { ApiSchemas } from './client';
 import { sendRollback } from './send-rollback';
@@ -37,7 +38,7 @@ export function useChangesetsDryRun(changesets: readonly Changeset[]): DryRun {
   const { data, failureReason, isLoading, isFetching, refetch } = useQuery({
     queryKey: ['dry run', changesets],
     enabled: changesets.some(({ items }) => items.length > 0),
-    gcTime: 0,
+    ...snapshot,
     queryFn: ({ signal }) => fetchDryRun(changesets, signal),
   });
   return {

@@ -14,6 +14,8 @@ interface Readiness {
 }
 
 const pollIntervalMs = 5_000;
+/** A frozen node or a lost route fails no request, and the page would look current. */
+const timeoutMs = 15_000;
 /** The health of the node that serves the console. */
 export const health = new Subject<NodeHealth>({ status: 'healthy' });
 
@@ -33,7 +35,8 @@ export function watchHealth(): () => void {
 }
 
 export async function refreshHealth(): Promise<void> {
-  const next = await fetch(`${nodeUrl}/ready`, { redirect: 'manual' }).then(readHealth, (): NodeHealth => ({
+  const signal = AbortSignal.timeout(timeoutMs);
+  const next = await fetch(`${nodeUrl}/ready`, { redirect: 'manual', signal }).then(readHealth, (): NodeHealth => ({
     status: 'unreachable',
   }));
   if (JSON.stringify(next) !== JSON.stringify(health.get())) health.set(next);

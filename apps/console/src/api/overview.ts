@@ -1,10 +1,8 @@
 import { type InfiniteData, queryOptions } from '@tanstack/react-query';
-import { healthPollIntervalMs } from './change-health';
 import type { ApiSchemas } from './client';
+import { expensive, polled } from './freshness';
 import { api, dataOf } from './client';
 import { fetchAllPages, filteredPagedQuery } from './queries';
-
-export const homePollIntervalMs = 30_000;
 
 type OverviewPages = InfiniteData<{ readonly items: readonly ApiSchemas['ProjectOverviewDto'][] }>;
 
@@ -26,8 +24,7 @@ export const overviewQuery = (q: string) => ({
     return { items: items.map((item) => ({ ...item, unreachableNodes })), nextCursor };
   }),
   staleTime: 0,
-  refetchInterval: ({ state }: { readonly state: { readonly data: OverviewPages | undefined } }) =>
-    showsVerdict(state.data) ? healthPollIntervalMs : homePollIntervalMs,
+  ...polled<OverviewPages>((data) => (showsVerdict(data) ? 'normal' : 'slow')),
 });
 
 export type WaitingLink = ApiSchemas['WaitingLinkDto'];
@@ -38,7 +35,7 @@ export const waitingLinksQuery = () =>
     queryKey: ['projects', 'waiting links'],
     staleTime: 0,
     retry: false,
-    refetchInterval: homePollIntervalMs,
+    ...expensive,
     queryFn: async ({ signal }) => {
       const query = { limit: 1, waitingLinks: true };
       const { waitingLinks = [] } = await dataOf(api.GET('/v1/overview', { params: { query }, signal }));
@@ -50,7 +47,7 @@ export const waitingLinksQuery = () =>
 export const connectionsQuery = (projectId: string, parentId?: string | null) =>
   queryOptions({
     queryKey: ['project', projectId, 'connections'],
-    refetchInterval: 2_000,
+    ...polled('fast'),
     queryFn: async ({ signal }) => {
       const query = { ids: parentId ? `${parentId},${projectId}` : projectId };
       const { items, unreachableNodes } = await dataOf(api.GET('/v1/overview', { params: { query }, signal }));

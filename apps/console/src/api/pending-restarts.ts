@@ -1,5 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
+import { polled } from './freshness';
 import { instancesQuery } from './queries';
 
 export type AppRestarts = ApiSchemas['AppRestartsDto'];
@@ -9,7 +10,6 @@ export type PendingRestart = ApiSchemas['PendingRestartDto'] & { readonly turns?
 
 /** Instances report a pending restart a few seconds after a change, and no event announces it. */
 const reportDelayMs = 15_000;
-const pollIntervalsMs = { afterChange: 1_500, inTurns: 2_000, whilePending: 5_000, idle: 30_000 } as const;
 
 /** Turns are listed even if no instance is pending, as when the last one has failed. */
 export function selectRestarts({
@@ -48,10 +48,9 @@ export const pendingRestartsQuery = ({ projectId, key, changedAt }: RestartScope
   queryOptions({
     ...instancesQuery(projectId, key),
     select: selectRestarts,
-    refetchInterval: ({ state }) => {
-      if (changedAt !== undefined && Date.now() - Date.parse(changedAt) < reportDelayMs)
-        return pollIntervalsMs.afterChange;
-      if (state.data?.restarts?.length) return pollIntervalsMs.inTurns;
-      return state.data?.pendingRestarts?.length ? pollIntervalsMs.whilePending : pollIntervalsMs.idle;
-    },
+    ...polled<ApiSchemas['InstancesDto']>((data) => {
+      const isRecent = changedAt !== undefined && Date.now() - Date.parse(changedAt) < reportDelayMs;
+      if (isRecent || data?.restarts?.length) return 'fast';
+      return data?.pendingRestarts?.length ? 'normal' : 'slow';
+    }),
   });

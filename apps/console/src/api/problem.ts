@@ -47,4 +47,8 @@ export const hasCode = (error: unknown, ...codes: readonly string[]): error is P
 /** Whether the server has rejected a write because the version or hash that it was based on is outdated. */
 export const isConflict = (error: unknown): boolean => hasCode(error, 'version-conflict', 'request-changed');
 
+/** Whether the resource does not exist, or the user may not see it. */
+export const isGone = (error: unknown): error is Problem =>
+  error instanceof Problem && error.code !== 'proxy-response' && (error.status === 403 || error.status === 404);
+
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -1,10 +1,11 @@
 import type { InfiniteData, QueryKey } from '@tanstack/react-query';
-import { hashKey, infiniteQueryOptions, MutationCache, queryOptions, QueryClient } from '@tanstack/react-query';
+import { hashKey, infiniteQueryOptions, MutationCache, queryOptions, QueryCache, QueryClient } from '@tanstack/react-query';
 import { backoffMs } from '@config-guardian/values';
 import type { paths } from './api-types';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { isConflict, Problem } from './problem';
+import { cheap, expensive } from './freshness';
+import { isConflict, isGone, Problem } from './problem';
 
 /**
  * The response cache. Query keys for a project's data start with `['project', id]`, so that a change to the project can
@@ -13,9 +14,18 @@ import { isConflict, Problem } from './problem';
 export const queryClient: QueryClient = new QueryClient({
   // A conflict proves that the screen is stale. Its form can offer the latest state only when that has loaded.
   mutationCache: new MutationCache({ onError: (error) => void (isConflict(error) && queryClient.invalidateQueries()) }),
+  queryCache: new QueryCache({
+    // Without its data, a screen shows the error as it would after a reload.
+    onError: (error, query) => {
+      const isKept = error instanceof Problem && error.status === 404 && query.meta?.outlivesDeletion;
+      if (isGone(error) && !isKept) query.setState({ data: undefined });
+    },
+  }),
   defaultOptions: {
     queries: {
       staleTime: 10_000,
+      refetchOnWindowFocus: false,
+      refetchOnReconnect: false,
       networkMode: 'always',
       retry: (count, error) => error instanceof Problem && error.isTemporary && count < 20,
       retryDelay: (count) => backoffMs(count, 500, 5_000),
@@ -121,7 +131,6 @@ export const environmentsQuery = (projectId: string) =>
 export const allMembersQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'roles', 'all'],
-    staleTime: 5 * 60_000,
     queryFn: ({ signal }) =>
       fetchAllPages((cursor) => {
         const params = { path: { projectId }, query: { limit: 200, cursor } };
@@ -156,6 +165,7 @@ export const configsQuery = (projectId: string, { prefix, q }: ConfigFilter = {}
 export const configQuery = (projectId: string, key: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'config', key],
+    meta: { ...cheap.meta, outlivesDeletion: true },
     queryFn: ({ signal }) =>
       dataOf(api.GET('/v1/projects/{projectId}/configs/{key}', { params: { path: { projectId, key } }, signal })),
   });
@@ -259,10 +269,12 @@ export const deliveriesQuery = (projectId: string, webhookId: string) =>
 
 export type AuditFilter = Omit<NonNullable<paths['/v1/audit']['get']['parameters']['query']>, 'limit' | 'cursor'>;
 
-export const auditLogQuery = (filter: AuditFilter) =>
-  filteredPagedQuery(['audit', filter], (cursor, signal) =>
+export const auditLogQuery = (filter: AuditFilter) => ({
+  ...filteredPagedQuery(['audit', filter], (cursor, signal) =>
     dataOf(api.GET('/v1/audit', { params: { query: { limit: 50, cursor, ...filter } }, signal })),
-  );
+  ),
+  ...expensive,
+});
 
 export const sessionsQuery = () =>
   pagedQuery(['logins'], (cursor, signal) =>

@@ -1,5 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { ChangeRequest } from './change-requests';
+import { expensive, type Pace, polled } from './freshness';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
 import { pagedQuery, queryClient } from './queries';
@@ -15,9 +16,6 @@ export type Stage = ApiSchemas['StageDto'];
 export type IgnorableSignal = NonNullable<ApiSchemas['RolloutDto']['ignore']>[number];
 export type Check = ApiSchemas['PrometheusCheckDto'];
 
-const livePollIntervalMs = 2_000;
-const listPollIntervalMs = 10_000;
-
 export const isActive = ({ state }: { readonly state: string }): boolean => state === 'running' || state === 'paused';
 
 export const safeguardsQuery = (projectId: string) =>
@@ -27,18 +25,15 @@ export const safeguardsQuery = (projectId: string) =>
       dataOf(api.GET('/v1/projects/{projectId}/safeguards', { params: { path: { projectId } }, signal })),
   });
 
-function pollIntervalOf(rollout: Rollout | undefined): number | false {
-  if (!rollout || rollout.state === 'finished') return false;
-  // Another user may start a halted rollout again.
-  return isActive(rollout) || rollout.recovery?.state === 'watching' ? livePollIntervalMs : listPollIntervalMs;
-}
+/** Instances report evidence while a rollout is active, and while they recover from a halt. */
+const paceOf = (rollout: Rollout | undefined): Pace =>
+  rollout && (isActive(rollout) || rollout.recovery?.state === 'watching') ? 'fast' : 'never';
 
 export const rolloutQuery = (requestId: string) =>
   queryOptions({
     queryKey: ['request', requestId, 'rollout'],
     staleTime: 0,
-    refetchInterval: ({ state: { data } }: { readonly state: { readonly data: Rollout | undefined } }) =>
-      pollIntervalOf(data),
+    ...polled(paceOf),
     queryFn: ({ signal }) =>
       dataOf(
         api.GET('/v1/rollouts/{requestId}', { params: { path: { requestId }, query: { series: 'true' } }, signal }),
@@ -55,6 +50,7 @@ export const rolloutPreviewQuery = (
     queryKey: ['project', projectId, 'rollout-preview', keys, stages],
     staleTime: 0,
     retry: false,
+    ...expensive,
     // The warnings must not flicker while the user edits the stages.
     placeholderData: keepPreviousData,
     queryFn: ({ signal }) => {
@@ -68,7 +64,6 @@ export const activeRolloutsQuery = (projectId: string | undefined) =>
   queryOptions({
     queryKey: ['requests', 'rollouts', 'active', projectId],
     staleTime: 0,
-    refetchInterval: listPollIntervalMs,
     retry: false,
     queryFn: async ({ signal }) => {
       const query = { only: 'active' as const, limit: 200, ...(projectId && { projectId }) };
@@ -76,8 +71,8 @@ export const activeRolloutsQuery = (projectId: string | undefined) =>
     },
   });
 
-export const rolloutsQuery = (projectId: string | undefined) => ({
-  ...pagedQuery(['requests', 'rollouts', 'pages', projectId], (cursor, signal) => {
+export const rolloutsQuery = (projectId: string | undefined) =>
+  pagedQuery(['requests', 'rollouts', 'pages', projectId], (cursor, signal) => {
     const query = {
       limit: 50,
       cursor,
@@ -85,9 +80,7 @@ export const rolloutsQuery = (projectId: string | undefined) => ({
       ...(projectId && { projectId, environments: 'true' as const }),
     };
     return dataOf(api.GET('/v1/rollouts', { params: { query }, signal }));
-  }),
-  refetchInterval: listPollIntervalMs,
-});
+  });
 
 /** Updates the rollout in the cache, and invalidates its change request and the lists. */
 export function cacheRollout(rollout: Rollout): Rollout {

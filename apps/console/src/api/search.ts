@@ -1,5 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api, dataOf } from './client';
+import { expensive } from './freshness';
 import { filteredPagedQuery } from './queries';
 
 const wordMatching = { match: 'words' } as const;
@@ -11,6 +12,7 @@ const pageSize = 50;
 export const configSearchQuery = (q: string, within?: 'key') =>
   queryOptions({
     queryKey: ['found', q, within],
+    ...expensive,
     queryFn: ({ signal }) => {
       const query = { q, limit: pageSize, ...wordMatching, ...(within && { in: within }) };
       return dataOf(api.GET('/v1/configs', { params: { query }, signal }));
@@ -18,7 +20,9 @@ export const configSearchQuery = (q: string, within?: 'key') =>
   });
 
 /** The same search, paginated. */
-export const pagedConfigSearchQuery = (q: string) =>
-  filteredPagedQuery(['found', 'pages', q], (cursor, signal) =>
+export const pagedConfigSearchQuery = (q: string) => ({
+  ...filteredPagedQuery(['found', 'pages', q], (cursor, signal) =>
     dataOf(api.GET('/v1/configs', { params: { query: { q, limit: pageSize, cursor, ...wordMatching } }, signal })),
-  );
+  ),
+  ...expensive,
+});

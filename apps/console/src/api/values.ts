@@ -1,5 +1,6 @@
-import { infiniteQueryOptions, queryOptions } from '@tanstack/react-query';
+import { type InfiniteData, infiniteQueryOptions, queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
+import { cheap, polled } from './freshness';
 import { api, dataOf } from './client';
 
 export type ValueColumn = ApiSchemas['ValueColumnDto'];
@@ -23,19 +24,15 @@ export interface Folding {
 }
 
 export const maxFieldsPerRow = 500;
-const pollIntervalMs = 2_000;
 const firstRowTopPx = 250;
 const rowHeightPx = 52;
 
-/**
- * The readable environments and their revision. A watch stream for each would use up the browser's six connections per
- * host, so this is polled. The key makes the current project's stream refresh it immediately.
- */
+/** The readable environments, and a revision that changes with any of their values. */
 export const valuesRevisionQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'configs', 'revision'],
     staleTime: 0,
-    refetchInterval: pollIntervalMs,
+    ...cheap,
     queryFn: ({ signal }) =>
       dataOf(api.GET('/v1/projects/{projectId}/values/revision', { params: { path: { projectId } }, signal })),
   });
@@ -50,14 +47,19 @@ function pageSizeOf({ q }: ValuesFilter, cursor: string | undefined): number {
 export const valuesQuery = (projectId: string, filter: ValuesFilter, folding: Folding) =>
   infiniteQueryOptions({
     queryKey: ['project', projectId, 'values', filter],
+    // `useValuePages` refetches it when the revision changes. Only marks that were still being computed are polled.
     staleTime: Infinity,
+    ...polled<InfiniteData<{ readonly hasAllMarks: boolean }>>((data) =>
+      data?.pages.some(({ hasAllMarks }) => !hasAllMarks) ? 'fast' : 'never',
+    ),
     initialPageParam: undefined as string | undefined,
     queryFn: async ({ pageParam: cursor, signal }) => {
       const query = { ...filter, ...folding, cursor, limit: pageSizeOf(filter, cursor) };
+      const requestedAt = Date.now();
       const page = await dataOf(
         api.GET('/v1/projects/{projectId}/values', { params: { path: { projectId }, query }, signal }),
       );
-      return { ...page, filter, folding };
+      return { ...page, filter, folding, requestedAt };
     },
     getNextPageParam: ({ nextCursor }) => nextCursor ?? undefined,
   });
@@ -66,6 +68,7 @@ export const valuesQuery = (projectId: string, filter: ValuesFilter, folding: Fo
 export const allFieldsQuery = (projectId: string, filter: ValuesFilter, { key, cells }: ValueRow) =>
   queryOptions({
     queryKey: ['project', projectId, 'fields', key, filter, cells],
+    staleTime: Infinity,
     queryFn: ({ signal }) => {
       const params = { path: { projectId }, query: { ...filter, key, fields: maxFieldsPerRow } };
       return dataOf(api.GET('/v1/projects/{projectId}/values', { params, signal }));

@@ -1,9 +1,10 @@
 import { Center, Loader, Alert } from '@mantine/core';
 import { useDisclosure, useHotkeys, useFocusReturn, useDidUpdate } from '@mantine/hooks';
-import { useQuery } from '@tanstack/react-query';
-import { Outlet, useLocation, useRouterState } from '@tanstack/react-router';
-import { type ReactNode, useEffect, useState, lazy, Suspense } from 'react';
+import { notifyManager, useQuery } from '@tanstack/react-query';
+import { Outlet, useLocation, useRouter, useRouterState } from '@tanstack/react-router';
+import { type ReactNode, useEffect, useState, useSyncExternalStore, lazy, Suspense } from 'react';
 import { formatCount } from '@config-guardian/values';
+import { followServer, showsStaleData } from '../api/follow-server';
 import type { User } from '../api/login';
 import { login } from '../api/login';
 import { watchHealth, health } from '../api/node-health';
@@ -12,6 +13,7 @@ import { useSubject } from '../api/subject';
 import { ssoResult, ssoUrl } from './sign-in/sso-result';
 import { SignInScreen } from './sign-in/sign-in-screen';
 import { ErrorAlert } from '../ui/error-alert';
+import { isAnyDialogLocked } from '../ui/open-dialogs';
 import { Header } from './header';
 import { Navigation } from './navigation';
 import { Palette } from './palette';
@@ -53,11 +55,9 @@ function Shell({ alerts, expiredUser }: { alerts: ReactNode; expiredUser: User |
   useHotkeys([['/', () => document.querySelector<HTMLInputElement>('main [data-filter]')?.focus()]]);
   // oxlint-disable-next-line react/exhaustive-deps -- Close the menu on navigation; `menu.close` reads no props or state.
   useEffect(menu.close, [pathname]);
-  // Refetch stale data, because requests may have failed while the user was signed out.
-  useEffect(
-    () => void (expiredUser === undefined && queryClient.refetchQueries({ type: 'active', stale: true })),
-    [expiredUser],
-  );
+  const router = useRouter();
+  // A refetch could unmount a dialog that shows a credential, or report the deletion that the user is navigating from.
+  useEffect(() => followServer(() => isAnyDialogLocked() || router.state.isLoading), [router]);
   return (
     <div className="shell" data-menu={isMenuOpen || undefined}>
       <a href="#content" className="skip">
@@ -108,12 +108,19 @@ function ShellDialogs({ expiredUser }: { expiredUser: User | undefined }) {
   );
 }
 
-/** Reports a problem with the node, and what still works. */
+const subscribeToCache = (onChange: () => void): (() => void) =>
+  queryClient.getQueryCache().subscribe(notifyManager.batchCalls(onChange));
+
+/** Reports a problem with the node and what still works, or that the screen could not be refreshed. */
 function NodeBanner() {
   const state = useSubject(health);
-  if (state.status === 'healthy') return null;
+  const isStale = useSyncExternalStore(subscribeToCache, showsStaleData);
+  if (state.status === 'healthy' && !isStale) return null;
   const message = {
-    unreachable: 'This node is not responding. Your edits are not lost, and the page will reconnect automatically.',
+    healthy: 'This page could not be refreshed, so it may be out of date. It will try again automatically.',
+    unreachable:
+      'This node is not responding, so this page may be out of date. Your edits are not lost, and the page will ' +
+      'reconnect automatically.',
     noQuorum:
       'This node cannot reach a quorum of the cluster, or the shared PostgreSQL database. You are seeing its ' +
       'local state, and publishing is disabled until it reconnects.',

@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Outlet, useParams } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { watchProject } from '../api/project-stream';
 import { hasCode } from '../api/problem';
 import { projectQuery } from '../api/queries';
 import { Empty } from '../ui/empty';
@@ -10,12 +9,10 @@ import { ErrorAlert } from '../ui/error-alert';
 import { Emergencies } from './emergencies';
 import { rememberEnvironment } from './last-environment';
 
-/** The layout of all project screens. Watches the project, so that they reflect other users' changes. */
+/** The layout of all project screens. */
 export function ProjectFrame() {
   const { projectId } = useParams({ from: '/projects/$projectId' });
   const { error, data, refetch } = useQuery(projectQuery(projectId));
-  const isLoaded = data !== undefined;
-  useEffect(() => (isLoaded ? watchProject(projectId) : undefined), [projectId, isLoaded]);
   useEffect(() => data && rememberEnvironment(data), [data]);
   if (hasCode(error, 'project-not-found'))
     return (

@@ -97,11 +97,9 @@ describeConsole('the web console', () => {
 
   it('keeps the draft while others publish and delete the config', async () => {
     const { page } = user;
-    // The page is not notified of changes made before its watch starts.
-    const watchStarted = () => page.waitForResponse(/\/watch/);
-    await Promise.all([watchStarted(), user.open(path)]);
+    await user.open(path);
     await field(page, 'host').fill('typed');
-    await Promise.all([watchStarted(), page.reload()]);
+    await page.reload();
     await field(page, 'host').focus();
     const focusedValue = () => page.evaluate(`document.activeElement?.value`);
     const configPath = `/v1/projects/${project.id}/configs/${key}`;

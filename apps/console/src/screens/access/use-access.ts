@@ -57,7 +57,7 @@ export function useAccess(family: ProjectFamily) {
     unmanaged: [...accessible.filter((project) => !managed.includes(project)), ...inaccessible],
   };
   return {
-    data: results.every(({ isSuccess }) => isSuccess) ? access : undefined,
+    data: results.every(({ data }) => data !== undefined) ? access : undefined,
     error: results.find(({ error }) => error)?.error,
     refetch: () => Promise.all(results.map(({ refetch }) => refetch())),
   };

@@ -1,7 +1,8 @@
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { type InfiniteData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import { activityQuery, isChange, omitsDeletedProjectsQuery } from '../../api/activity';
+import { polled } from '../../api/freshness';
 import { useProjectFamily } from '../../ui/project-family';
 import { toTimeBounds } from '../../ui/timeline/time-range';
 import { QueryView } from '../../ui/query-view';
@@ -14,7 +15,6 @@ import { readActivitySearch } from './activity-search';
 import './activity.css';
 
 /** Changes in other projects are not pushed to the page, so poll while it is visible. */
-const pollIntervalMs = 15_000;
 
 /** The activity feed of a project and its environments, or of all projects. */
 export function ActivityScreen() {
@@ -32,8 +32,8 @@ export function ActivityScreen() {
     // Always refetch when the user returns to the feed.
     staleTime: 0,
     enabled: projectId === undefined || family !== undefined,
-    // Stop polling once the user has loaded older pages, so that the list does not shift.
-    refetchInterval: ({ state: { data } }) => ((data?.pages.length ?? 0) > 1 ? false : pollIntervalMs),
+    // Instances report the health of the latest changes.
+    ...polled<InfiniteData<unknown>>((data) => (data?.pages.length === 1 ? 'slow' : 'never')),
   });
   const { data: omitsDeletedProjects } = useQuery({ ...omitsDeletedProjectsQuery(filter), enabled: list.isSuccess });
   const isFiltered = Object.keys(search).length > 0 || list.isPlaceholderData;

@@ -6,6 +6,7 @@ import { Fragment, useState } from 'react';
 import { formatCount, formatLastUse } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
+import { polled } from '../../api/freshness';
 import { Dialog } from '../../ui/dialog';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
@@ -56,7 +57,7 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
     queryKey: ['project', projectId, 'api-keys'],
     queryFn: ({ signal }) =>
       dataOf(api.GET('/v1/projects/{projectId}/api-keys', { params: { path: { projectId } }, signal })),
-    refetchInterval: 3_000,
+    ...polled('fast'),
   });
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const canManage = access?.permissions.includes('api-key.regenerate') ?? false;

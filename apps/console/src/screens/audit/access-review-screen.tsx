@@ -5,6 +5,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
+import { expensive } from '../../api/freshness';
 import { currentUserQuery, fetchAllPages } from '../../api/queries';
 import { Empty } from '../../ui/empty';
 import { fullNameOf } from '../../ui/environment';
@@ -32,6 +33,7 @@ function AccessReview() {
   const query = useQuery({
     queryKey: ['access review', production],
     staleTime: 0,
+    ...expensive,
     queryFn: ({ signal }) =>
       fetchAllPages((cursor) =>
         dataOf(api.GET('/v1/access-review', { params: { query: { production, limit: 200, cursor } }, signal })),

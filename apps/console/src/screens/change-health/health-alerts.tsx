@@ -2,7 +2,8 @@ import { useDidUpdate } from '@mantine/hooks';
 import { useIsMutating, useQuery, useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { describeActivity } from '../../api/activity';
-import { changeHealthQuery, healthPollIntervalMs, raisesAlarms, suspectsQuery } from '../../api/change-health';
+import { changeHealthQuery, raisesAlarms, suspectsQuery } from '../../api/change-health';
+import { polled } from '../../api/freshness';
 import { currentUserQuery } from '../../api/queries';
 import { spellOutApps } from '../../ui/app-names';
 import { notifyError, notifyInfo } from '../../ui/notices';
@@ -12,7 +13,7 @@ const WorseApps = lazy(async () => ({ default: (await import('./worse-apps')).Wo
 /** Reports the health of changes on every screen. The banner is downloaded only when an app is worse. */
 export function HealthAlerts() {
   const queryClient = useQueryClient();
-  const { data: suspects = [] } = useQuery({ ...suspectsQuery(), refetchInterval: healthPollIntervalMs });
+  const { data: suspects = [] } = useQuery({ ...suspectsQuery(), ...polled('normal') });
   // The screens poll less often, and their dots and badges must not contradict the banner.
   useDidUpdate(() => {
     for (const queryKey of [['activity'], ['projects', 'overview']]) void queryClient.invalidateQueries({ queryKey });

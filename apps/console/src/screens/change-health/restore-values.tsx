@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { queryOptions, useQuery } from '@tanstack/react-query';
+import { polled } from '../../api/freshness';
 import { proposeRollback } from '../activity/rollback-proposal';
 import { Dialog } from '../../ui/dialog';
 import { PublishItems } from '../drafts/publish-items';
@@ -14,8 +15,6 @@ interface RestoreValuesProps {
 
 const title = 'Restore the last good values';
 /** Each poll is a dry run on the server. The user's own changes refresh it immediately. */
-const pollIntervalMs = 30_000;
-
 const proposeLastGood = (projectIds: readonly string[]) =>
   proposeRollback(projectIds.map((projectId) => ({ projectId, lastGood: true })));
 
@@ -23,7 +22,7 @@ export const lastGoodQuery = ({ incidentId, projectIds }: RestoreValuesProps) =>
   queryOptions({
     queryKey: ['activity', 'restore', projectIds, incidentId],
     queryFn: () => proposeLastGood(projectIds),
-    refetchInterval: pollIntervalMs,
+    ...polled('slow'),
   });
 
 /** Offers the server's proposal, which also discards the failed fixes that came after the suspects. */

@@ -13,7 +13,6 @@ import { useRolloutOf } from './request-rollout';
 import { requestEntries, rolloutEntries, Timeline } from './timeline';
 import type { TimelineEntry } from './timeline';
 
-const pollIntervalMs = 15_000;
 const maxCommentLength = 2_000;
 
 const commentsKey = (requestId: string) => ['request', requestId, 'comments'];
@@ -25,7 +24,6 @@ export function RequestDiscussion({ request }: { readonly request: ChangeRequest
   const comments = useQuery({
     queryKey: commentsKey(requestId),
     staleTime: 0,
-    refetchInterval: pollIntervalMs,
     queryFn: ({ signal }) =>
       fetchAllPages((cursor) => {
         const params = { path: { requestId }, query: { limit: 200, cursor } };

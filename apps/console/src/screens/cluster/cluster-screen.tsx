@@ -2,6 +2,7 @@ import { Alert, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { formatCount, nodeHealthOf } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
+import { polled } from '../../api/freshness';
 import { cluster, currentUserQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { QueryView } from '../../ui/query-view';
@@ -12,7 +13,7 @@ import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
 export function ClusterScreen() {
-  const clusterQuery = useQuery({ ...cluster(), refetchInterval: 3_000 });
+  const clusterQuery = useQuery({ ...cluster(), ...polled('fast') });
   const { data } = clusterQuery;
   const { data: currentUser } = useQuery(currentUserQuery());
   const transferLeadership = useChange(

@@ -79,7 +79,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
         : current.version > base.version
           ? 'Merge the newer version first'
           : undefined;
-  const isValidated = validation.fetchStatus === 'idle';
+  const isValidated = !validation.isLoading;
   return (
     <Dialog onClose={onClose} title={`Change the schema of ${current.key}`} size="lg">
       <Stack>

@@ -5,6 +5,7 @@ import { changeHealthQuery } from '../../api/change-health';
 import { useAction } from '../../api/actions';
 import { selectRestarts } from '../../api/pending-restarts';
 import type { ApiSchemas } from '../../api/client';
+import { polled } from '../../api/freshness';
 import { instancesQuery } from '../../api/queries';
 import { Subject, useSubject } from '../../api/subject';
 import type { DraftKey } from '../../editing/document/drafts';
@@ -24,8 +25,9 @@ function DeliveryStatus({ projectId, configKey, index }: { projectId: string; co
   const { data } = useQuery({
     ...instancesQuery(projectId, configKey),
     staleTime: 0,
-    refetchInterval: ({ state }) =>
-      state.data?.items.some(({ appliedIndex, lost }) => !lost && appliedIndex < index) ? 1_000 : false,
+    ...polled<ApiSchemas['InstancesDto']>((instances) =>
+      instances?.items.some(({ appliedIndex, lost }) => !lost && appliedIndex < index) ? 'fast' : 'never',
+    ),
   });
   const instances = groupByInstance(data?.items.filter(({ lost }) => !lost) ?? []);
   const updated = instances.filter((processes) => processes.every(({ appliedIndex }) => appliedIndex >= index));

@@ -16,7 +16,6 @@ import { environmentNameOf } from '../../ui/environment';
 type Config = ApiSchemas['ConfigDto'];
 
 /** Only the current environment has a change stream. */
-const pollIntervalMs = 30_000;
 const maxMarkedRequests = 20;
 
 /** The content of a config, or null if the environment does not have it. */
@@ -25,7 +24,6 @@ const contentQuery = (projectId: string, key: string) =>
     queryKey: ['project', projectId, 'config', key, 'content'],
     staleTime: 0,
     retry: false,
-    refetchInterval: pollIntervalMs,
     queryFn: async ({ signal }) => {
       const config = await findConfig(projectId, key, signal);
       return config ? { text: config.content.text, isPlainData: holdsPlainData(config) } : null;
@@ -114,7 +112,6 @@ const behindBaseQuery = ({ projectId, key, version, baseVersion }: Config, paren
     queryKey: ['project', projectId, 'behind base', key, version, baseVersion],
     staleTime: 0,
     retry: false,
-    refetchInterval: pollIntervalMs,
     queryFn: async ({ signal }) => {
       const query = { key, environments: `${projectId},${parentId}`, fields: maxFieldsPerRow };
       const params = { path: { projectId }, query };

@@ -1,6 +1,7 @@
 import { formatApp, groupByInstance } from '@config-guardian/values';
 import { useInfiniteQuery, useQueries } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
+import { polled } from '../../api/freshness';
 import { configsQuery, instancesQuery } from '../../api/queries';
 import { untrackedReadsNote } from '../../editing/publishing/connected-instances';
 import { describeApp } from '../../ui/app-names';
@@ -19,8 +20,6 @@ type Process = ApiSchemas['InstanceDto'];
 type Config = ApiSchemas['ConfigDto'];
 type Instances = ApiSchemas['InstancesDto'];
 
-const pollIntervalMs = 3_000;
-
 /** Lists the instances that use a config. Services rarely read a base project, so there it covers all environments. */
 export function UsedByTab({ current }: { current: Config }) {
   return (
@@ -34,7 +33,7 @@ function FamilyInstances({ family, current }: { family: ProjectFamily; current: 
   const coversEnvironments = family.current.parentId === null && family.hasEnvironments;
   const projects = coversEnvironments ? family.accessible.toReversed() : [family.current];
   const results = useQueries({
-    queries: projects.map(({ id }) => ({ ...instancesQuery(id, current.key), refetchInterval: pollIntervalMs })),
+    queries: projects.map(({ id }) => ({ ...instancesQuery(id, current.key), ...polled('fast') })),
   });
   const lists = results.flatMap(({ data }) => data ?? []);
   const query = {
@@ -110,7 +109,6 @@ function ProjectRows({ project, instances: { items, failingApps = [] }, current,
   const { data: listed, isError } = useInfiniteQuery({
     ...configsQuery(project.id, { prefix: current.key }),
     enabled: !isCurrent,
-    refetchInterval: pollIntervalMs,
   });
   const config = isCurrent ? current : listed?.find(({ key }) => key === current.key);
   const unknownStatus = listed ? 'not in this environment' : isError ? 'unknown' : '…';

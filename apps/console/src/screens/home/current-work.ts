@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
 import { api, dataOf } from '../../api/client';
-import { homePollIntervalMs } from '../../api/overview';
 import type { RolloutSummary } from '../../api/rollouts';
 
 export const maxWorkItems = 200;
@@ -12,19 +11,18 @@ const currentRollouts = (rollouts: readonly RolloutSummary[], nowMs: number): re
   ...rollouts.filter(({ endedAt }) => endedAt !== null && nowMs - Date.parse(endedAt) < recentHaltMs),
 ];
 
-/** Polls the unfinished change requests and rollouts of all projects. */
+/** Loads the unfinished change requests and rollouts of all projects. */
 export function useCurrentWork() {
-  // Polling repeats a failed request, so show the failure immediately.
-  const polling = { staleTime: 0, retry: false, refetchInterval: homePollIntervalMs };
+  // A failed request is repeated in the background, so show the failure immediately.
+  const options = { staleTime: 0, retry: false };
   const limit = maxWorkItems;
   const active = useQuery({
-    ...polling,
+    ...options,
     queryKey: ['requests', 'home'],
     queryFn: ({ signal }) => dataOf(api.GET('/v1/requests', { params: { query: { only: 'active', limit } }, signal })),
   });
   const unfinished = useQuery({
-    ...polling,
-    refetchInterval: 10_000,
+    ...options,
     queryKey: ['requests', 'rollouts', 'unfinished'],
     queryFn: ({ signal }) =>
       dataOf(api.GET('/v1/rollouts', { params: { query: { only: 'unfinished', limit } }, signal })),

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { Activity } from '../../api/activity';
 import { api, dataOf } from '../../api/client';
-import { homePollIntervalMs } from '../../api/overview';
+import { polled } from '../../api/freshness';
 import { HealthBadge } from '../../ui/health-badge';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
@@ -17,7 +17,7 @@ export function ProductionChanges() {
   const changes = useQuery({
     queryKey: ['activity', 'home'],
     staleTime: 0,
-    refetchInterval: homePollIntervalMs,
+    ...polled('slow'),
     queryFn: ({ signal }) =>
       dataOf(api.GET('/v1/activity', { params: { query: { production: true, limit: 3 } }, signal })),
   });

@@ -7,7 +7,6 @@ export function usePromotionTargets(family: ProjectFamily | undefined): readonly
   const { data: columns } = useQuery({
     ...valuesRevisionQuery(family?.current.id ?? ''),
     enabled: family?.hasEnvironments === true,
-    refetchInterval: false,
     select: ({ environments }) => environments,
   });
   if (!family || !columns || columns.length < 2) return [];

@@ -5,6 +5,7 @@ import { pluralize } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { Dialog } from '../../ui/dialog';
 import { api, dataOf } from '../../api/client';
+import { snapshot } from '../../api/freshness';
 import { hasCode } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
@@ -23,7 +24,7 @@ const maxVersions = 100;
 const dryRunQuery = (config: DraftKey, versions: readonly number[]) =>
   queryOptions({
     queryKey: ['erasure', config, versions],
-    gcTime: 0,
+    ...snapshot,
     queryFn: ({ signal }) =>
       dataOf(api.POST(route, { params: { path: config }, body: { versions: [...versions], dryRun: true }, signal })),
   });

@@ -34,8 +34,7 @@ import { Icon } from '../../ui/icons';
 
 export function RolloutScreen() {
   const { requestId = '' } = useParams({ strict: false });
-  // Polling repeats a failed request, and the page must not look live in the meantime.
-  const { data, error, refetch } = useQuery({ ...rolloutQuery(requestId), retry: false });
+  const { data, error, refetch } = useQuery(rolloutQuery(requestId));
   if (!data && hasCode(error, 'rollout-not-found'))
     return (
       <Empty isPage icon="rollouts" title="Rollout not found">
@@ -43,10 +42,10 @@ export function RolloutScreen() {
       </Empty>
     );
   if (!data) return error ? <ErrorAlert error={error} onRetry={() => void refetch()} /> : <Skeleton h={320} />;
-  return <RolloutView key={requestId} rollout={data} refreshError={error} />;
+  return <RolloutView key={requestId} rollout={data} />;
 }
 
-function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; readonly refreshError: Error | null }) {
+function RolloutView({ rollout }: { readonly rollout: Rollout }) {
   const { requestId, projectId, title, state, earlierReason, owner, ignore = [] } = rollout;
   // Only the members of a consumer get `owner`. They can see neither the change request nor its project.
   const isMember = owner === undefined;
@@ -87,7 +86,6 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
         </div>
       }
     >
-      {refreshError && <ErrorAlert title="This page is not up to date" error={refreshError} />}
       {!isMember && (
         <p className="hint">
           This rollout changes a shared config. You see only your own apps, and only the owner’s editors can control it.

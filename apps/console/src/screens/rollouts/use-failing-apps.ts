@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { healthPollIntervalMs } from '../../api/change-health';
+import { polled } from '../../api/freshness';
 import { connectionsQuery } from '../../api/overview';
 import { projectQuery } from '../../api/queries';
 import type { Rollout } from '../../api/rollouts';
@@ -10,7 +10,7 @@ export function useFailingApps({ projectId, owner }: Rollout): readonly string[]
   const { data: connections } = useQuery({
     ...connectionsQuery(projectId, project?.parentId),
     enabled: project !== undefined,
-    refetchInterval: healthPollIntervalMs,
+    ...polled('normal'),
   });
   return connections?.failingApps ?? [];
 }

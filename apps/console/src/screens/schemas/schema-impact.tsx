@@ -4,6 +4,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { formatCount } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
+import { expensive } from '../../api/freshness';
 import { JsonText } from '../../json/json-text';
 import { formatPointer } from '../../json/pointer-labels';
 import { TextLink } from '../../ui/links';
@@ -45,10 +46,11 @@ export const noImpact: ImpactResult = { isBreaking: false, isValidated: true };
 /** Shows which configs the edited schema would make invalid, and updates as the user types. */
 export function SchemaImpact({ schemaId, text, onChecked }: SchemaImpactProps) {
   const [debouncedText] = useDebouncedValue(text, debounceMs);
-  const { data, error, isFetching, isPlaceholderData } = useQuery({
+  const { data, error, isPlaceholderData } = useQuery({
     queryKey: ['schema', schemaId, 'impact', debouncedText],
     placeholderData: keepPreviousData,
     retry: false,
+    ...expensive,
     queryFn: ({ signal }) => {
       const options = { params: { path: { schemaId } }, body: { content: new JsonText(debouncedText) }, signal };
       return dataOf(api.POST('/v1/schemas/{schemaId}/impact', options));
@@ -68,7 +70,7 @@ export function SchemaImpact({ schemaId, text, onChecked }: SchemaImpactProps) {
     <Alert
       color={isBreaking ? 'red' : 'teal'}
       role="status"
-      opacity={isFetching ? 0.7 : 1}
+      opacity={isPlaceholderData ? 0.7 : 1}
       title={
         isBreaking && breaks.length === 0
           ? 'This change needs a system administrator'

@@ -1,5 +1,6 @@
 import { hashKey, keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
+import { defaultCooldownMs } from '../../api/freshness';
 import { Subject, useSubject } from '../../api/subject';
 import { valuesQuery, valuesRevisionQuery } from '../../api/values';
 import type { Folding, ValueFolder, ValuesFilter } from '../../api/values';
@@ -50,18 +51,24 @@ const shareRows = <Data>(data: Data): Data => data;
 
 /** Loads the table's pages, and reloads them when a value or the collapsed folders change. */
 export function useValuePages(projectId: string, filter: ValuesFilter, folding: Folding) {
-  const latest = useQuery(valuesRevisionQuery(projectId));
   const list = useInfiniteQuery({
     ...valuesQuery(projectId, filter, folding),
     placeholderData: keepPreviousData,
     select: shareRows,
   });
   const { data, refetch, isFetching, isError } = list;
-  // A page can be newer than the last poll, so only a later poll can show that it is outdated.
-  const hasPolledSince = latest.dataUpdatedAt > Math.max(list.dataUpdatedAt, list.errorUpdatedAt);
+  // A long table is reloaded page by page, so it follows less often.
+  const isLong = (data?.pages.length ?? 0) > 1;
+  const latest = useQuery({
+    ...valuesRevisionQuery(projectId),
+    ...(isLong && { meta: { cooldownMs: defaultCooldownMs } }),
+  });
+  // A page that was requested after the revision arrived is at least as new.
+  const predatesRevision = (requestedAt: number): boolean =>
+    latest.dataUpdatedAt > Math.max(requestedAt, list.errorUpdatedAt);
   const isOutdated = data?.pages.some(
     (page) =>
-      (hasPolledSince && (page.revision !== latest.data?.revision || !page.hasAllMarks)) ||
+      (predatesRevision(page.requestedAt) && page.revision !== latest.data?.revision) ||
       (!isError && hashKey([page.folding]) !== hashKey([folding])),
   );
   useEffect(() => {

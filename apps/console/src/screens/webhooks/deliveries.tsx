@@ -3,6 +3,7 @@ import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
+import { polled } from '../../api/freshness';
 import { deliveriesQuery, deliveryQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { QueryView } from '../../ui/query-view';
@@ -24,11 +25,7 @@ interface DeliveriesProps {
 
 /** Lists a webhook's deliveries, each expandable to show its request. */
 export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
-  const list = useInfiniteQuery({
-    ...deliveriesQuery(projectId, webhookId),
-    refetchInterval: ({ state }) =>
-      state.data?.pages.some(({ items }) => items.some(({ status }) => status === 'waiting')) ? 2_000 : false,
-  });
+  const list = useInfiniteQuery({ ...deliveriesQuery(projectId, webhookId), ...polled('normal') });
   return (
     <>
       <QueryView query={list}>

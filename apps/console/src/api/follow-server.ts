@@ -1,0 +1,80 @@
+import type { InfiniteData, Query, QueryObserverOptions } from '@tanstack/react-query';
+import { notifyManager, QueryObserver } from '@tanstack/react-query';
+import { runningActions } from './actions';
+import { defaultCooldownMs, polled } from './freshness';
+import { takeIndexChange } from './log-index';
+import { isGone } from './problem';
+import { currentUserQuery, queryClient } from './queries';
+
+const cache = queryClient.getQueryCache();
+/** The queries in use that were loaded before the latest change. */
+const outdated = new WeakSet<Query>();
+let refetchedAt = new WeakMap<Query, number>();
+
+/**
+ * Keeps every open screen current. It polls the signed-in user, whose response also carries the log index. When the
+ * index has moved, it refetches the queries in use, each at most once per cooldown. Only queries that never
+ * become stale stay as they were loaded. Returns a function that stops it.
+ */
+export function followServer(isPaused: () => boolean): () => void {
+  const poll = new QueryObserver(queryClient, { ...currentUserQuery(), ...polled('fast'), staleTime: 0 });
+  const stopPolling = poll.subscribe(({ isSuccess, isFetching }) => {
+    if (!isSuccess || isFetching || isPaused()) return;
+    const { queryHash } = poll.getCurrentQuery();
+    refresh(cache.getAll().filter((query) => query.queryHash !== queryHash && (!isSnapshot(query) || isStale(query))));
+  });
+  // The result of the user's own action waits for neither the poll nor a cooldown.
+  const stopWatchingActions = runningActions.subscribe(() => {
+    if (runningActions.get().length > 0) return;
+    refetchedAt = new WeakMap();
+    void poll.refetch();
+  });
+  return () => {
+    stopPolling();
+    stopWatchingActions();
+  };
+}
+
+/** Whether a query in use still shows data that it has failed to refetch. */
+export const showsStaleData = (): boolean => cache.findAll({ type: 'active' }).some(isStale);
+
+const isStale = (query: Query): boolean => query.state.data !== undefined && isFailing(query);
+
+function isSnapshot({ options }: Query): boolean {
+  const { staleTime } = options as QueryObserverOptions;
+  return staleTime === Infinity || staleTime === 'static';
+}
+
+function isFailing({ state }: Query): boolean {
+  const error = state.fetchFailureReason ?? state.error;
+  return error !== null && !isGone(error);
+}
+
+function refresh(queries: readonly Query[]): void {
+  const hasChanged = takeIndexChange();
+  for (const query of queries) {
+    // An unused query is refetched when a screen next uses it.
+    if (hasChanged) query.invalidate();
+    if (!query.isActive()) continue;
+    if (hasChanged) outdated.add(query);
+    const isDue = Date.now() - (refetchedAt.get(query) ?? 0) >= cooldownOf(query);
+    if (isDue && query.state.fetchStatus === 'idle' && (outdated.has(query) || isFailing(query))) refetch(query);
+  }
+}
+
+/** A list is refetched page by page, so a long one waits longer. */
+function cooldownOf({ observers, state }: Query): number {
+  const pageCount = (state.data as Partial<InfiniteData<unknown>> | null | undefined)?.pages?.length ?? 1;
+  return pageCount * Math.max(...observers.map(({ options }) => options.meta?.cooldownMs ?? defaultCooldownMs));
+}
+
+function refetch(query: Query): void {
+  outdated.delete(query);
+  refetchedAt.set(query, Date.now());
+  const { error } = query.state;
+  notifyManager.batch(() => {
+    void queryClient.refetchQueries({ queryKey: query.queryKey, exact: true });
+    // A query without data drops its error when it starts to fetch, so the screen would flash its skeleton.
+    if (error) query.setState({ status: 'error', error });
+  });
+}
