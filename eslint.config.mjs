@@ -1,5 +1,10 @@
 // Oxlint has the general rules (.oxlintrc.json). These rules restrict syntax in specific folders, and need no types.
+import { createRequire } from 'node:module';
 import { parser } from 'typescript-eslint';
+
+const require = createRequire(import.meta.url);
+require('./test/sim/register.cjs');
+const frozenFiles = require('./test/golden/frozen/frozen-code.ts').findFrozenFiles();
 
 const noClockOrRandomness = [
   {
@@ -15,6 +20,14 @@ const noClockOrRandomness = [
     message: 'The only clock is the entry header: use ctx.at.',
   },
   {
+    selector: 'Identifier[name=/^(randomUUID|randomBytes|randomInt|getRandomValues)$/]',
+    message: 'Inject randomness: the same input must give the same state on every node.',
+  },
+  {
+    selector: "MemberExpression[object.name='Temporal'][property.name='Now']",
+    message: 'The only clock is the entry header: use ctx.at.',
+  },
+  {
     selector: ':function[async=true]',
     message: 'This code is synchronous: an await inside a handler lets two messages interleave.',
   },
@@ -25,6 +38,16 @@ const noClockOrRandomness = [
 ];
 
 const noTimersOrNetwork = ['setTimeout', 'setInterval', 'setImmediate', 'process', 'fetch', 'performance'];
+
+const noLocale = {
+  selector: 'Identifier[name=/^(Intl|localeCompare|toLocale[A-Z].*)$/]',
+  message: "Replay reaches this file, and the result would depend on the node's locale and its version of ICU.",
+};
+
+const importForSideEffects = {
+  selector: 'ImportDeclaration[specifiers.length=0]',
+  message: "cg's bundle runs a module only when one of its exports is used. Export a function and call it.",
+};
 
 /** React escapes user input, except through these APIs. */
 const rawHtml = [
@@ -85,19 +108,6 @@ export default [
     rules: { 'local/no-sentence-matching': 'error' },
   },
   {
-    files: [
-      'libs/raft/src/**/*.ts',
-      'apps/server/src/**/commands/*.command.ts',
-      'apps/server/src/**/*.rules.ts',
-      'apps/server/src/storage/consensus/state/**/*.ts',
-    ],
-    languageOptions: { parser },
-    rules: {
-      'no-restricted-syntax': ['error', ...noClockOrRandomness],
-      'no-restricted-globals': ['error', ...noTimersOrNetwork],
-    },
-  },
-  {
     files: ['apps/console/src/**/*.{ts,tsx}'],
     languageOptions: { parser },
     ignores: ['apps/console/src/api/freshness.ts'],
@@ -106,14 +116,24 @@ export default [
   {
     files: ['apps/cli/src/**/*.ts', 'libs/{client,protocols,values}/src/**/*.ts'],
     languageOptions: { parser },
+    rules: { 'no-restricted-syntax': ['error', importForSideEffects] },
+  },
+  {
+    // Simulations run these on a virtual clock.
+    files: ['apps/server/src/**/*.rules.ts', 'libs/raft/src/**/*.ts'],
+    languageOptions: { parser },
     rules: {
-      'no-restricted-syntax': [
-        'error',
-        {
-          selector: 'ImportDeclaration[specifiers.length=0]',
-          message: "cg's bundle runs a module only when one of its exports is used. Export a function and call it.",
-        },
-      ],
+      'no-restricted-syntax': ['error', ...noClockOrRandomness],
+      'no-restricted-globals': ['error', ...noTimersOrNetwork],
+    },
+  },
+  {
+    // Every node must reach the same state from the same log.
+    files: frozenFiles,
+    languageOptions: { parser },
+    rules: {
+      'no-restricted-syntax': ['error', ...noClockOrRandomness, noLocale, importForSideEffects],
+      'no-restricted-globals': ['error', ...noTimersOrNetwork],
     },
   },
   {

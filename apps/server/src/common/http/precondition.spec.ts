@@ -1,5 +1,6 @@
 import { Rejected } from '../problems/rejected';
-import { checkIfMatch, checkPrecondition, ifMatchOf, preconditionOf, withEtagInRejection } from './precondition';
+import { withEtagInRejection } from './etag-in-rejection';
+import { checkIfMatch, checkPrecondition, ifMatchOf, preconditionOf } from './precondition';
 
 const row = { version: 3, modIndex: 42 };
 const etag = '"42"';

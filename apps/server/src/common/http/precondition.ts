@@ -1,4 +1,4 @@
-import { reject, Rejected } from '../problems/rejected';
+import { reject } from '../problems/rejected';
 import { matchEtag, parseModIndex } from './etag';
 import type { RequestContext } from './request-context';
 
@@ -30,7 +30,7 @@ export const preconditionOf = (
  * that is created before the write is applied. A list of ETags can be checked before the command is proposed, because
  * an outdated ETag never becomes current again.
  */
-function failsIfNoneMatch({ ifNoneMatch }: Conditions, etag: string | undefined): boolean {
+export function failsIfNoneMatch({ ifNoneMatch }: Conditions, etag: string | undefined): boolean {
   if (ifNoneMatch === null) return false;
   return ifNoneMatch.trim() === '*' || (etag !== undefined && matchEtag(ifNoneMatch, etag) !== undefined);
 }
@@ -93,41 +93,6 @@ export function checkIfMatch(row: { readonly modIndex: number }, ifMatch: Precon
     });
   }
 }
-
-/**
- * Adds the current ETag and a reason to the rejection for a failed If-Match or If-None-Match, because some resources
- * have no version to report. `apply` cannot add them, because the outcome of a released command must never change. For
- * a retried request, the current ETag is also more useful than the ETag at the time of the first attempt.
- */
-export async function withEtagInRejection<T>(
-  conditions: Conditions,
-  currentEtag: () => string | undefined,
-  write: Promise<T>,
-): Promise<T> {
-  try {
-    return await write;
-  } catch (error) {
-    if (!(error instanceof Rejected) || error.detail.failedPrecondition !== 'if-match') throw error;
-    const etag = currentEtag();
-    if (etag === undefined) throw error;
-    const hasVersion = error.detail.currentVersion !== undefined;
-    const detail = explainFailure(conditions, etag, hasVersion) ?? error.detail.detail;
-    throw new Rejected(error.code, { ...error.detail, ...(detail !== undefined && { detail }), etag });
-  }
-}
-
-/** Returns undefined if the precondition failed only because of a concurrent change. */
-function explainFailure(conditions: Conditions, etag: string, hasVersion: boolean): string | undefined {
-  if (failsIfNoneMatch(conditions, etag))
-    return 'The resource already exists and matches If-None-Match, so the change was not applied.';
-  if (!isWeakened(conditions, etag)) return undefined;
-  const advice = hasVersion ? 'Send expectedVersion instead, or the ETag without W/.' : 'Send it without W/.';
-  return `The ETag in If-Match is current but weak (W/), and a weak ETag never matches. A compressing proxy may have added the prefix. ${advice}`;
-}
-
-/** Whether If-Match holds the current ETag in the weak form (W/) that some proxies produce. */
-const isWeakened = ({ ifMatch }: Conditions, etag: string): boolean =>
-  ifMatch?.includes('W/') === true && matchEtag(ifMatch, etag) !== undefined;
 
 /** Used in `apply`. If both a version and an ETag are given, both must match. */
 export function checkPrecondition(

@@ -18,7 +18,7 @@ import { ConfigHistory } from './history/config-history';
 import { contentsAfterExpiries } from './expiring-contents';
 import type { PlannedWrite } from './expiring-contents';
 import { keepsPlainReferences } from './plain-references';
-import { enforceReferenceLimits } from './secret-usage';
+import { enforceReferenceLimits } from './secret-reference-limits';
 import { decideTemplates } from './template-activation';
 import type { TemplatesField } from './template-activation';
 import type { ValidatedContent } from './config.rules';

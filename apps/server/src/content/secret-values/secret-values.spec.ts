@@ -3,7 +3,7 @@ import { secretsKeys, secretsOf } from '../../../../../test/support/content/secr
 import { createConfig } from '../configs/commands/create-config.command';
 import { putSecret } from '../secrets/commands/put-secret.command';
 import { configs } from '../configs/tables/configs.table';
-import { enforceReferenceLimits } from '../configs/secret-usage';
+import { enforceReferenceLimits } from '../configs/secret-reference-limits';
 import { deleteProject } from '../../access/projects/commands/delete-project.command';
 import { reencryptSecrets } from './commands/reencrypt-secrets.command';
 import { secrets } from './secrets.table';
