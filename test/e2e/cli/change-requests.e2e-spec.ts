@@ -66,7 +66,7 @@ describe('a protected project', () => {
     expect(await ada.cg('requests', '--waiting')).toMatchObject({
       code: 0,
       out: '',
-      err: 'No pending change requests.\n',
+      err: 'No open or scheduled change requests.\n',
     });
     expect((await bob.cg('requests', '--waiting', '-o', 'json')).out).toContain(`"id": "${id}`);
     expect((await bob.cg('requests', '--mine')).out).toBe('');

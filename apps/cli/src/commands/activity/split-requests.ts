@@ -39,7 +39,7 @@ export async function openSplitRequests(
     if (opened.length > 0)
       out.message(
         `Incomplete: opened only ${opened.length} of ${formatCount(parts.length, 'change request')}. ` +
-          'Withdraw the pending ones before you run the command again.',
+          'Withdraw the open ones before you run the command again.',
       );
     throw error;
   } finally {

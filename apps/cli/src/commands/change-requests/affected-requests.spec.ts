@@ -20,7 +20,7 @@ function rejectingWith(status: number, code: string) {
   return { api, out: { message } as unknown as Output, targetFlags: '', message };
 }
 
-it('warns if the pending change requests cannot be listed', async () => {
+it('warns if the open change requests cannot be listed', async () => {
   const failing = rejectingWith(500, 'internal');
   await listPendingIfPossible(failing);
   expect(failing.message.mock.calls).toEqual([[expect.stringMatching(/^Warning: Could not check .*: It failed/)]]);

@@ -32,7 +32,7 @@ export function warnAboutAffectedRequests(
     );
     const more = targets.length - maxNamedTargets;
     const names = `${targets.slice(0, maxNamedTargets).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
-    const status = publishAt === null ? 'is pending' : `is scheduled for ${formatTime(publishAt)}`;
+    const status = publishAt === null ? 'is open' : `is scheduled for ${formatTime(publishAt)}`;
     out.message(
       isRollingOut
         ? `Warning: ${names} ${targets.length === 1 ? 'is' : 'are'} in the rollout ${shortId({ id })} (${title}). An emergency change, an undo or a scheduled change halts it.`

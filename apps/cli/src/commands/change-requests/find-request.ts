@@ -25,7 +25,7 @@ export async function findRequest(api: Api, idOrPrefix: string): Promise<ChangeR
   if (!match)
     return abortCommand(
       'failed',
-      `Change request "${idOrPrefix}" was not found. Run \`cg requests\` to list the pending ones.`,
+      `Change request "${idOrPrefix}" was not found. Run \`cg requests\` to list the open and scheduled ones.`,
     );
   if (secondMatch)
     abortCommand(

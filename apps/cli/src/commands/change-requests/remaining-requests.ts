@@ -9,13 +9,13 @@ import { formatTime } from '../../terminal/time-arguments';
 type ReportContext = Pick<Context, 'api' | 'out'>;
 
 export const listPendingIfPossible = async (context: ReportContext, projectId?: string) =>
-  (await listPending(context.api, projectId).catch(warnAboutFailedCheck(context, 'pending change requests'))) ?? [];
+  (await listPending(context.api, projectId).catch(warnAboutFailedCheck(context, 'open change requests'))) ?? [];
 
 export const nameRequest = (request: ChangeRequest): string => `${shortId(request)} (${request.title})`;
 
 export function describeTiming({ publishAt, timeZone, rollout }: ChangeRequest): string {
   if (rollout?.state === 'running' || rollout?.state === 'paused') return 'rolling out';
-  return publishAt === null ? 'pending' : `scheduled for ${formatTime(publishAt, timeZone)}`;
+  return publishAt === null ? 'open' : `scheduled for ${formatTime(publishAt, timeZone)}`;
 }
 
 /** Names the running temporary changes, for commands that skip unchanged values and so cannot extend or keep them. */

@@ -65,7 +65,7 @@ const withListAction = (command: Command): Command =>
             ? changeRequests
             : changeRequests.filter(({ authors }) => authors.some(({ id }) => id === currentUserId));
         if (items.length === 0)
-          out.message(state === undefined ? 'No pending change requests.' : 'No matching change requests.');
+          out.message(state === undefined ? 'No open or scheduled change requests.' : 'No matching change requests.');
         const projectLabels = await fetchProjectLabels(api);
         out.list(items, {
           ID: shortId,
