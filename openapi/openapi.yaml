@@ -16307,6 +16307,14 @@ components:
           type: boolean
           example: true
           description: Present if its author can no longer make the change. Another editor can reopen it as their own.
+        isPastExpiry:
+          type: boolean
+          example: true
+          description: Present if `until` has passed before the change was published. It needs an edit, not an approval.
+        failure:
+          type: string
+          example: "It was not published automatically. The reason at that time: It needs one more approval."
+          description: Why the server has not published it. Present if `state` is `failed`, but `problem` is null by now.
         hasConflict:
           type: boolean
           example: true
@@ -17103,6 +17111,14 @@ components:
           type: boolean
           example: true
           description: Present if its author can no longer make the change. Another editor can reopen it as their own.
+        isPastExpiry:
+          type: boolean
+          example: true
+          description: Present if `until` has passed before the change was published. It needs an edit, not an approval.
+        failure:
+          type: string
+          example: "It was not published automatically. The reason at that time: It needs one more approval."
+          description: Why the server has not published it. Present if `state` is `failed`, but `problem` is null by now.
         hasConflict:
           type: boolean
           example: true

@@ -33,6 +33,10 @@ describe('the signals that a change request ignores', () => {
     await rollouts.control(id, 'halt').expect(200);
     expect((await rollouts.start(id)).body).toMatchObject({ state: 'running', ignore });
     await rollouts.control(id, 'finish').send({ emergency: 'The sale starts now.' }).expect(200);
+    expect((await rollouts.get(id)).events.at(-1)).toMatchObject({
+      type: 'finished',
+      actorId: suite.world.admin.userId,
+    });
 
     expect((await get(`/v1/rollouts?projectId=${shop.id}`)).items).toMatchObject([{ state: 'finished', ignore }]);
     expect(await get(`/v1/requests/${id}`)).toMatchObject({ state: 'published', ignore });

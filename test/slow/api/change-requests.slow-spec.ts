@@ -198,6 +198,31 @@ describe('a protected project', () => {
 });
 
 describe('a scheduled change', () => {
+  /** Opens a change request whose time comes before its approval. A busy machine may miss that time, and tries again. */
+  async function openUnapproved(timeName: 'publishAt' | 'until'): Promise<string> {
+    const items = [update(shop, await requests.aConfig(shop), 2)];
+    await requests.protect(shop).expect(200);
+    const soon = () => ({ [timeName]: new Date(Date.now() + 500).toISOString() });
+    return eventually('the change request is open', async () => (await requests.open(editor, items, soon())).body.id);
+  }
+
+  it('still says why it was not published after an approval that came too late', async () => {
+    const id = await openUnapproved('publishAt');
+    await eventually(async () => (await requests.get(id)).body.state === 'failed');
+    expect((await requests.decide(id, 'approve', other)).body).toMatchObject({
+      state: 'failed',
+      problem: null,
+      failure: expect.stringMatching(/^It was not published automatically\. .*approval/),
+    });
+  });
+
+  it('asks for no approval once its expiry time has passed', async () => {
+    const id = await openUnapproved('until');
+    await eventually(async () => (await requests.get(id)).body.isPastExpiry);
+    const { problem, actions } = (await requests.get(id, other)).body;
+    expect([problem, actions]).toEqual([expect.stringMatching(/^The expiry time has passed/), ['reject']]);
+  });
+
   it('is published on schedule as its author, and invalid times are rejected', async () => {
     const key = await requests.aConfig(shop);
     const openIn = (ms: number) =>

@@ -1,5 +1,5 @@
 import { Checkbox, Stack } from '@mantine/core';
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import { ConfirmDialog } from '../ui/confirm-dialog';
 import { EnvironmentBadge } from '../ui/environment';
 import type { Project } from '../ui/project-family';
@@ -7,6 +7,19 @@ import { UserText } from '../ui/user-text';
 
 /** Settings as text, by label. */
 export type Facts = Readonly<Record<string, string>>;
+
+export const FactList = ({ facts }: { readonly facts: Facts }) => (
+  <dl className="facts">
+    {Object.entries(facts).map(([label, text]) => (
+      <Fragment key={label}>
+        <dt>{label}</dt>
+        <dd>
+          <UserText>{text}</UserText>
+        </dd>
+      </Fragment>
+    ))}
+  </dl>
+);
 
 /** What saving would do in one project. */
 export interface SettingsPreview {

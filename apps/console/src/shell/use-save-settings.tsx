@@ -7,6 +7,8 @@ import { useChange } from '../ui/use-change';
 import type { EnvironmentPreview, Review, SettingsPreview } from './settings-review';
 import { changedLabelsOf, SettingsReview } from './settings-review';
 import { changeEach } from './use-environments';
+import { queryClient } from '../api/queries';
+import type { PinnedFields } from '../ui/use-pinned';
 
 export interface WriteMode {
   readonly tightenOnly?: true;
@@ -65,20 +67,35 @@ interface SaveSettings {
 }
 
 /** Saves settings. A change that weakens them, or that includes environments, is first listed for confirmation. */
-export function useSaveSettings(projectId: string, onSaved?: () => void): SaveSettings {
+export function useSaveSettings(
+  projectId: string,
+  form: Pick<PinnedFields<object>, 'isOutdated' | 'reset'>,
+): SaveSettings {
   const [review, setReview] = useState<ReviewedChange>();
-  const save = useChange((reviewed: ReviewedChange) => writeReviewed(projectId, reviewed), {
-    invalidates: [['project'], ['projects'], ['requests'], ['schemas']],
-    successMessage: (_result, { change }) => change.successMessage,
-    onDone: onSaved,
-    showsErrorsInline: true,
-  });
+  const save = useChange(
+    async (reviewed: ReviewedChange) => {
+      await writeReviewed(projectId, reviewed);
+      // The form shows the server's values after its reset.
+      await queryClient.invalidateQueries({ queryKey: ['project', projectId] });
+    },
+    {
+      invalidates: [['project'], ['projects'], ['requests'], ['schemas']],
+      successMessage: (_result, { change }) => change.successMessage,
+      onDone: form.reset,
+      showsErrorsInline: true,
+    },
+  );
   const load = useAction({
     mutationFn: async (change: SettingsChange) => ({ ...(await loadReview(projectId, change)), change }),
-    onSuccess: (loaded) =>
-      loaded.own.isWeakening || loaded.environments.length > 0 ? setReview(loaded) : save.mutate(loaded),
+    onSuccess: (loaded) => {
+      // The preview has fetched the latest settings, which may conflict with the form's.
+      if (form.isOutdated) return;
+      if (loaded.own.isWeakening || loaded.environments.length > 0) setReview(loaded);
+      else save.mutate(loaded);
+    },
   });
   const isPending = load.isPending || save.isPending;
+  if (review && form.isOutdated && !isPending) setReview(undefined);
   const dialog = review && (
     <SettingsReview
       {...review}

@@ -40,16 +40,21 @@ export function statusOfRequest({
   needsAuthor,
   rollout,
   replacedBy,
+  approvals,
+  isPastExpiry,
 }: ChangeRequest): Status {
   if (emergency !== null) return ['Emergency', 'red'];
   if (replacedBy) return ['Replaced', 'gray'];
   if (isLive) return state === 'failed' ? ['Failed to expire', 'red'] : ['Live, temporary', 'violet'];
+  if (isPastExpiry && state !== 'rejected') return ['Expired unpublished', 'orange'];
   if (state !== 'open' && state !== 'approved') return requestStatuses[state];
   if (rollout) return rolloutStatuses[rollout.state];
   if (isBehind) return [publishAt === null ? 'Outdated' : 'Schedule stopped', 'orange'];
   if (isInvalid) return ['Invalid', 'red'];
   if (needsAuthor) return ['Needs a new author', 'red'];
-  return state === 'approved' && publishAt !== null ? ['Scheduled', 'violet'] : requestStatuses[state];
+  if (state === 'approved' && publishAt !== null) return ['Scheduled', 'violet'];
+  // The API also calls a change request approved if it needs no approval.
+  return state === 'approved' && approvals.length === 0 ? ['Ready', 'teal'] : requestStatuses[state];
 }
 
 export function RequestStatus({ request }: { readonly request: ChangeRequest }) {

@@ -84,6 +84,10 @@ export function usePinnedFields<Values extends object>(current: Values): PinnedF
   };
 }
 
+/** Limits a body to the fields that the user has edited, for a form that converts its values before it sends them. */
+export const pickEdited = <Body extends object>({ edits }: { readonly edits: object }, body: Body): Partial<Body> =>
+  Object.fromEntries(Object.entries(body).filter(([name]) => name in edits)) as Partial<Body>;
+
 /** The options of a preview whose versions a dialog sends. It must not change under the user's selection. */
 export const pinnedPreview = { staleTime: 'static', gcTime: 0 } as const;
 

@@ -112,10 +112,16 @@ function describeHiddenSteps(
 }
 
 /** The state of a change request. A running temporary change is `published`, or `failed` if it cannot expire. */
-export const describeState = ({ state, isLive, rollout, replacedBy }: ChangeRequest): string => {
+export const describeState = (request: ChangeRequest): string => {
+  const { state, isLive, rollout, replacedBy, approvals, publishAt } = request;
   if (replacedBy) return 'replaced';
   if (isLive) return state === 'failed' ? 'failed to expire' : 'running';
-  return rollout && state === 'approved' ? `rollout ${rollout.state}` : state;
+  if (request.isPastExpiry && state !== 'rejected') return 'expired unpublished';
+  if (state !== 'approved') return state;
+  if (rollout) return `rollout ${rollout.state}`;
+  // The API also calls a change request approved if it needs no approval.
+  if (approvals.length > 0) return state;
+  return publishAt === null ? 'ready' : 'scheduled';
 };
 
 /** Returns undefined unless a project's safeguards reject the change request. A running rollout is not checked again. */
@@ -129,6 +135,7 @@ export function describeSafeguardBlock(request: ChangeRequestDetails): string | 
 function describeNextAction(request: ChangeRequestDetails): readonly string[] {
   const { state, problem, isLive, isBehind, publishAt, publishOnApproval } = request;
   const id = shortId(request);
+  if (request.isPastExpiry) return [`To withdraw it, run: cg withdraw ${id}`];
   if (isBehind) return [describeUpdateHint(request)];
   const block = describeSafeguardBlock(request);
   if (block) return [block];
@@ -140,7 +147,9 @@ function describeNextAction(request: ChangeRequestDetails): readonly string[] {
   if (problem !== null) return [];
   if (state === 'failed') return [`To publish it now, run: cg publish ${id}`];
   return state === 'approved' && publishAt === null
-    ? [`Approved, not live yet. To publish it, run: cg publish ${id}`]
+    ? [
+        `${request.approvals.length > 0 ? 'Approved,' : 'It needs no approval, and is'} not live yet. To publish it, run: cg publish ${id}`,
+      ]
     : [];
 }
 
@@ -153,7 +162,7 @@ function explainState(request: ChangeRequestDetails): string {
   }
   // After a rejection, `problem` would repeat the state, so show only the reviewer's note.
   const rejection = state === 'rejected' ? events.findLast(({ type }) => type === 'rejected') : undefined;
-  const reason = rejection?.note ?? problem;
+  const reason = rejection?.note ?? problem ?? request.failure;
   return `${describeState(request)}${reason ? `: ${withFlagNames(reason)}` : ''}`;
 }
 
@@ -204,7 +213,7 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
 /** A hint for a change request that is outdated. An update cannot resolve a conflict, which `problem` explains. */
 export const describeUpdateHint = (request: ChangeRequest): string =>
   request.hasConflict
-    ? `To withdraw it, run: cg withdraw ${shortId(request)}`
+    ? `${request.actions.includes('edit') ? 'You can edit it in the console. ' : ''}To withdraw it, run: cg withdraw ${shortId(request)}`
     : `Its author can update it with: cg requests update ${shortId(request)}`;
 
 /** Prints the whole change request with `-o json`, otherwise its diff. */

@@ -64,8 +64,8 @@ export function requireUpToDate(request: ChangeRequestDetails): void {
 
 /** An approval would be useless, because the server never publishes a temporary change after its expiry time. */
 function requireNotExpired(request: ChangeRequestDetails): void {
-  const { until, timeZone, actions } = request;
-  if (until !== null && Date.parse(until) <= Date.now() && actions.includes('approve'))
+  const { until, timeZone, isPastExpiry } = request;
+  if (until !== null && isPastExpiry)
     abortCommand(
       'differs',
       `Not approved: its expiry time, ${formatTime(until, timeZone)}, has passed, so it can no longer be published. ` +
@@ -143,10 +143,15 @@ function describeApproval(request: ChangeRequestDetails): string {
   if (state === 'approved' && publishAt !== null && waitsOnlyForSchedule)
     return `Approved. ${request.stages ? 'Its rollout starts' : 'It will be published'} on ${formatTime(publishAt, timeZone)}.`;
   if (problem !== null) abortCommand('differs', `Approved, but it cannot be published. ${problem}`);
+  if (request.failure !== undefined)
+    abortCommand(
+      'differs',
+      `Approved, not live yet. ${request.failure} To publish it now, run: cg publish ${shortId(request)}`,
+    );
   if (publishOnApproval)
     abortCommand(
       'differs',
-      `Approved, but publishing failed. For the reason, run: cg requests show ${shortId(request)}`,
+      `Approved, but it could not be published yet. The server retries. To check, run: cg requests show ${shortId(request)}`,
     );
   return `Approved, not live yet. To publish it, run: cg publish ${shortId(request)}`;
 }

@@ -90,11 +90,20 @@ function withInstant(times: ScheduleTimes, name: TimeName, epochMs: number): Sch
   return withInput(times, name, toDateTimeField(time), time);
 }
 
+/** Saving an edited change request publishes nothing. */
+function describeUnscheduledStart({
+  needsApproval,
+  saved,
+}: Pick<ScheduleFieldsProps, 'needsApproval' | 'saved'>): string {
+  if (needsApproval) return 'after approval';
+  return saved ? 'manually after saving' : 'now';
+}
+
 type Duration = keyof typeof endPresets;
 
 /** Chooses when a change starts and ends, with presets or exact times, and summarizes the result. */
 export function ScheduleFields(props: ScheduleFieldsProps) {
-  const { times, saved, onChange, needsApproval, isStaged, only, currentExpiry, autoFocus } = props;
+  const { times, saved, onChange, isStaged, only, currentExpiry, autoFocus } = props;
   /** While a duration is selected, the end follows the start. */
   const [duration, setDuration] = useState<Duration>();
   const change = (next: ScheduleTimes, nextDuration?: Duration): void => {
@@ -117,7 +126,7 @@ export function ScheduleFields(props: ScheduleFieldsProps) {
               label={isStaged ? 'Start at' : timeLabels.publishAt}
               instant={publishAt}
               description={
-                !only && `Leave empty to ${isStaged ? 'start' : 'publish'} ${needsApproval ? 'after approval' : 'now'}`
+                !only && `Leave empty to ${isStaged ? 'start' : 'publish'} ${describeUnscheduledStart(props)}`
               }
               autoFocus={autoFocus}
               value={times.publishAt}
@@ -211,11 +220,7 @@ function ScheduleSummary({ times, saved, needsApproval, isStaged, only, currentE
     <>
       {isStaged ? 'The rollout starts' : 'Starts'}{' '}
       {publishAt === null ? (
-        needsApproval ? (
-          'after approval'
-        ) : (
-          'now'
-        )
+        describeUnscheduledStart({ needsApproval, saved })
       ) : (
         <>
           on <Time time={publishAt} />

@@ -58,11 +58,13 @@ const RoleChanges = ({ member, selection }: { member: MemberRoles; selection: Se
 /** A member's role in each environment, editable where the current user is an admin. */
 export function MemberRow({ member, access }: { member: MemberRoles; access: Access }) {
   const { accessible, managed, unmanaged, hasEnvironments } = access;
-  const change = useAction({ mutationFn: (selection: Selection) => setRole(member, selection) });
+  const change = useAction({
+    mutationFn: ({ seen, ...selection }: Selection & { readonly seen: MemberRoles }) => setRole(seen, selection),
+  });
   const { ask, dialog } = useConfirmDialog();
   const select = (selection: Selection): void => {
     const rankIn = ({ id }: Project): number => rankOf(member.roles.get(id)?.role);
-    const onConfirm = (): void => change.mutate(selection);
+    const onConfirm = (): void => change.mutate({ ...selection, seen: member });
     if (selection.projects.every((project) => rankIn(project) >= rankOf(selection.role))) onConfirm();
     else
       ask({

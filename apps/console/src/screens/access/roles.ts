@@ -1,11 +1,13 @@
+import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { messageOf } from '../../api/problem';
-import { queryClient } from '../../api/queries';
+import { allMembersQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import type { Project } from '../../ui/project-family';
 import { environmentNameOf } from '../../ui/environment';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
+import { teamRolesQuery } from '../../api/teams';
 
 export type Role = ApiSchemas['RoleName'];
 
@@ -36,6 +38,34 @@ export const labelOf = ({ kind, name }: Member): string => (kind === 'user' ? na
 
 export const listEnvironments = (projects: readonly Project[]): string =>
   new Intl.ListFormat('en').format(projects.map(environmentNameOf));
+
+export const groupRolesQuery = (projectId: string) =>
+  queryOptions({
+    queryKey: ['project', projectId, 'roles', 'groups'],
+    queryFn: ({ signal }) =>
+      dataOf(api.GET('/v1/projects/{projectId}/group-roles', { params: { path: { projectId } }, signal })),
+  });
+
+async function fetchRole({ kind, name, userId, teamId }: Member, projectId: string): Promise<Role | undefined> {
+  if (kind === 'user') {
+    const users = await queryClient.fetchQuery({ ...allMembersQuery(projectId), staleTime: 0 });
+    return users.find((grant) => grant.userId === userId)?.role;
+  }
+  if (kind === 'team') {
+    const teams = await queryClient.fetchQuery({ ...teamRolesQuery(projectId), staleTime: 0 });
+    return teams.find((grant) => grant.teamId === teamId)?.role;
+  }
+  const groups = await queryClient.fetchQuery({ ...groupRolesQuery(projectId), staleTime: 0 });
+  return groups.items.find(({ group }) => group === name)?.role;
+}
+
+/** A role has no version, so this compares it with the one that the user saw. The server rejects a second grant itself. */
+async function requireUnchanged(member: Member, { project, from }: RoleChange): Promise<void> {
+  if (from === undefined) return;
+  const role = await fetchRole(member, project.id);
+  if (role !== from)
+    throw new Error(`The role was ${role ? `changed to ${role}` : 'removed'} elsewhere in the meantime.`);
+}
 
 const sendChange = (
   { kind, name, userId = '', teamId = '' }: Member,
@@ -73,10 +103,12 @@ export async function applyChanges(member: Member, changes: readonly RoleChange[
   const applied: RoleChange[] = [];
   const failed: Outcome['failed'][number][] = [];
   for (const change of changes)
-    await sendChange(member, change).then(
-      () => applied.push(change),
-      (error: unknown) => failed.push({ project: change.project, error }),
-    );
+    await requireUnchanged(member, change)
+      .then(() => sendChange(member, change))
+      .then(
+        () => applied.push(change),
+        (error: unknown) => failed.push({ project: change.project, error }),
+      );
   // Users can change their own role, and with it the environments that they can read.
   await queryClient.invalidateQueries({ queryKey: ['me'] });
   await queryClient.invalidateQueries({ queryKey: ['project'] });

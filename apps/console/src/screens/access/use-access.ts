@@ -1,10 +1,10 @@
-import { queryOptions, useQueries } from '@tanstack/react-query';
+import { useQueries } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
 import { allMembersQuery, projectPermissionsQuery } from '../../api/queries';
 import { teamRolesQuery } from '../../api/teams';
 import type { Project, ProjectFamily } from '../../ui/project-family';
 import type { Member } from './roles';
+import { groupRolesQuery } from './roles';
 
 type Grant = Pick<ApiSchemas['RoleDto'], 'role' | 'higher' | 'higherTeam'>;
 
@@ -21,13 +21,6 @@ export interface Access extends ProjectFamily {
   readonly managed: readonly Project[];
   readonly unmanaged: readonly Project[];
 }
-
-const groupRolesQuery = (projectId: string) =>
-  queryOptions({
-    queryKey: ['project', projectId, 'roles', 'groups'],
-    queryFn: ({ signal }) =>
-      dataOf(api.GET('/v1/projects/{projectId}/group-roles', { params: { path: { projectId } }, signal })),
-  });
 
 /** Has no data while any list is missing, because that environment would look as if no one had access. */
 export function useAccess(family: ProjectFamily) {

@@ -1,7 +1,7 @@
 import { Button, Checkbox, Group, Paper, Stack, TextInput, Title } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
-import { useCallback, useState } from 'react';
+import { useCallback, useReducer, useState } from 'react';
 import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
 import { editRequest, cacheRequest } from '../../api/change-requests';
 import { hasCode } from '../../api/problem';
@@ -39,6 +39,7 @@ import { EditItem } from './edit-item';
 import { RequestProject } from '../../editing/publishing/request-project';
 import { ChangedElsewhere } from '../../ui/changed-elsewhere';
 import { usePinned } from '../../ui/use-pinned';
+import { RequestedChanges } from './requested-changes';
 
 const idOf = ({ projectId, key }: Pick<RequestedItem, 'projectId' | 'key'>): string => `${projectId} ${key}`;
 
@@ -76,8 +77,13 @@ function toChangeItem(item: RequestedItem, edited: EditedItem | undefined): Chan
 }
 
 /** Edits a change request's content, schedule and title. Saving resets its approvals. */
-export function EditRequest({ request: latest }: { request: ChangeRequestDetail }) {
-  const pin = usePinned(latest);
+export function EditRequest({ request }: { readonly request: ChangeRequestDetail }) {
+  const [formKey, restart] = useReducer((key: number) => key + 1, 0);
+  return <EditForm key={formKey} latest={request} onRestart={restart} />;
+}
+
+function EditForm({ latest, onRestart }: { readonly latest: ChangeRequestDetail; readonly onRestart: () => void }) {
+  const pin = { ...usePinned(latest), takeLatest: onRestart };
   const request = pin.record;
   const { items, approvalsNeeded } = request;
   const navigate = useNavigate();
@@ -113,7 +119,8 @@ export function EditRequest({ request: latest }: { request: ChangeRequestDetail 
     {
       invalidates: [],
       showsErrorsInline: true,
-      successMessage: () => (approvalsNeeded > 0 ? 'Saved. The change request needs to be approved again.' : 'Saved.'),
+      successMessage: () =>
+        approvalsNeeded > 0 ? 'Saved. The change request needs to be approved again.' : 'Saved. It is not live yet.',
       onDone: (saved) => {
         cacheRequest(saved);
         close();
@@ -153,7 +160,11 @@ export function EditRequest({ request: latest }: { request: ChangeRequestDetail 
       ))}
       <RolloutChoice request={request} plan={plan} onChange={setPlan} error={save.error} />
       <ChangedElsewhere pin={pin} mutation={save}>
-        This change request was edited after you opened this form. Saving replaces that edit.
+        <p>
+          This change request was edited after you opened this form. If you keep your input, saving replaces all of that
+          edit. Its title is now “<UserText>{latest.title}</UserText>”.
+        </p>
+        <RequestedChanges items={latest.items} isPending />
       </ChangedElsewhere>
       <div className="below">
         {hasCode(save.error, 'stages-required') && <StagesRequired projectId={projectId} isRejected />}

@@ -36,7 +36,7 @@ const successMessages: Readonly<Record<Decision, string>> = {
   approve: 'Change request approved.',
   reject: 'Change request rejected. Its author can edit it.',
   withdraw: 'Change request withdrawn.',
-  update: 'Change request updated. It needs to be approved again.',
+  update: 'Change request updated.',
   publish: 'Change request published.',
   seen: 'Emergency change acknowledged.',
 };
@@ -47,14 +47,15 @@ function reportDecision(decision: Decision, request: ChangeRequestDetail): void 
   if (decision === 'seen' && !request.isSeen)
     return notifySuccess('Acknowledged for your projects. It stays flagged until its other projects acknowledge it.');
   if (decision === 'publish') return reportPublished(successMessages.publish, configsOf(request));
+  if (decision === 'update' && request.state === 'open')
+    return notifySuccess(`${successMessages.update} It needs to be approved again.`);
   if (decision !== 'approve') return notifySuccess(successMessages[decision]);
   if (request.state === 'published')
     return reportPublished('Change request approved and published.', configsOf(request));
   if (request.rollout?.state === 'running') return notifySuccess('Change request approved. Its rollout has started.');
   if (request.rollout?.state === 'halted')
     return notifyWarning(`Approved, but its rollout was halted. ${rewordForConsole(request.rollout.reason ?? '')}`);
-  if (request.state === 'failed')
-    return notifyWarning(`Approved, but publishing failed. ${blockingReasonOf(request) ?? ''}`);
+  if (request.state === 'failed') return notifyWarning(`Approved, not live yet. ${blockingReasonOf(request) ?? ''}`);
   if (isPublicationOverdue(request)) return notifyWarning('Approved, but the change could not go live yet.');
   notifySuccess(isAwaitingPublication(request) ? 'Approved, not live yet.' : successMessages.approve);
 }

@@ -21,12 +21,17 @@ export function RequestProblem({ request }: { request: ChangeRequestDetail }) {
   if (request.rollout && (problem === null || isActive(request.rollout))) return null;
   if (problem === null && isAwaitingPublication(request))
     return (
-      <Alert color="orange" icon={<Icon name="alert" />} role="status" title="Approved, not live yet">
+      <Alert
+        color="orange"
+        icon={<Icon name="alert" />}
+        role="status"
+        title={request.approvals.length > 0 ? 'Approved, not live yet' : 'Needs no approval, not live yet'}
+      >
         Services get this change only when {request.stages ? 'its rollout is started' : 'it is published'}.
       </Alert>
     );
   if (problem === null) return null;
-  const needsAction = isBehind || state === 'rejected' || state === 'failed';
+  const needsAction = isBehind || request.isPastExpiry || state === 'rejected' || state === 'failed';
   return (
     <Alert
       py="xs"
@@ -68,7 +73,8 @@ function ReplacedNotice({ change: { title, requestId } }: { change: NonNullable<
 export function RequestDetails({ request }: { request: ChangeRequestDetail }) {
   const { state, emergency, isLive, projectIds, authors, approvals, approvalsNeeded, publishAt, until, timeZone } =
     request;
-  const isInReview = !isLive && approvalsNeeded > 0 && ['open', 'approved', 'failed'].includes(state);
+  const isInReview =
+    !isLive && !request.isPastExpiry && approvalsNeeded > 0 && ['open', 'approved', 'failed'].includes(state);
   return (
     <dl className="request-facts">
       <dt>Applies to</dt>
@@ -102,7 +108,7 @@ export function RequestDetails({ request }: { request: ChangeRequestDetail }) {
           </dd>
         </>
       )}
-      {publishAt === null && state === 'open' && (
+      {publishAt === null && state === 'open' && isInReview && (
         <>
           <dt>{request.stages ? 'Start' : 'Publish'}</dt>
           <dd>{request.publishOnApproval ? 'As soon as it is approved' : 'Manually, after approval'}</dd>

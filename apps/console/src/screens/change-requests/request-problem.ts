@@ -6,8 +6,12 @@ import { localizeTimestamps } from '../../ui/scheduled-time';
  * are converted to local time. For a rejected or withdrawn change request, a user wrote the text, so it is left
  * unchanged.
  */
-export const blockingReasonOf = ({ state, problem }: Pick<ChangeRequest, 'state' | 'problem'>): string | null =>
-  problem === null || state === 'rejected' || state === 'withdrawn' ? problem : localizeTimestamps(problem);
+export function blockingReasonOf(request: Pick<ChangeRequest, 'state' | 'problem' | 'failure'>): string | null {
+  const reason = request.problem ?? request.failure ?? null;
+  return reason === null || request.state === 'rejected' || request.state === 'withdrawn'
+    ? reason
+    : localizeTimestamps(reason);
+}
 
 /** Whether the change request has its approvals, but is not published, scheduled or rolled out. */
 export const isAwaitingPublication = ({ state, publishAt, rollout }: ChangeRequest): boolean =>
@@ -21,8 +25,10 @@ export const isOnlyWaiting = ({
   isBehind,
   isInvalid,
   needsAuthor,
+  isPastExpiry,
 }: ChangeRequest): boolean =>
   !isBehind &&
   !isInvalid &&
   !needsAuthor &&
+  !isPastExpiry &&
   (state === 'open' || (state === 'approved' && (publishAt !== null || rollout !== undefined)));

@@ -184,7 +184,7 @@ function Row({ request, projectId }: { readonly request: ChangeRequest; readonly
             {commentCount}
           </span>
         )}
-        {state === 'open' && (
+        {state === 'open' && !request.isPastExpiry && (
           <span>
             <Icon name="check" size={14} /> <span className="sr-only">Approvals: </span>
             {formatApprovals(request)}

@@ -3,7 +3,7 @@ import type { ChangeRequestState } from '../../api/change-requests';
 /** Display names of the change request states. */
 export const stateNames: Readonly<Record<ChangeRequestState, string>> = {
   open: 'Open',
-  approved: 'Approved or scheduled',
+  approved: 'Ready or scheduled',
   published: 'Published',
   rejected: 'Rejected',
   failed: 'Failed',

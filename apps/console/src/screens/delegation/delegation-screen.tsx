@@ -2,7 +2,6 @@ import { Checkbox, Group, Stack } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import { useState } from 'react';
 import type { Delegation } from '../../api/delegation';
 import { delegationQuery, setDelegation } from '../../api/delegation';
 import { projectPermissionsQuery, projectQuery, queryClient } from '../../api/queries';
@@ -17,6 +16,7 @@ import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { UserText } from '../../ui/user-text';
 import { EditorsCreateConfigs } from './editors-create-configs';
+import { usePinnedFields } from '../../ui/use-pinned';
 
 export function DelegationScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/delegation' });
@@ -34,7 +34,7 @@ export function DelegationScreen() {
           <QueryView query={permissions}>
             {({ role, isAdmin }) =>
               isAdmin || role === 'admin' ? (
-                <DelegationForm {...{ projectId, current, isBase }} isSystemAdmin={isAdmin} />
+                <DelegationForm key={projectId} {...{ projectId, current, isBase }} isSystemAdmin={isAdmin} />
               ) : (
                 <DelegationSummary current={current} isBase={isBase} />
               )
@@ -85,15 +85,13 @@ interface DelegationFormProps extends DelegationSummaryProps {
 }
 
 function DelegationForm({ projectId, current, isBase, isSystemAdmin }: DelegationFormProps) {
-  // Only edited fields are sent, so that another user's change to the other field stays.
-  const [edits, setEdits] = useState<Partial<Delegation>>({});
-  const { editorsCreateConfigs, adminsCopyProject } = { ...current, ...edits };
+  // Both fields are switches, so another user's change cannot conflict with an edit.
+  const form = usePinnedFields(current);
+  const { editorsCreateConfigs, adminsCopyProject } = form.values;
   const [includesEnvironments, setIncludesEnvironments] = useInputState(false);
   const environments = useEnvironments(projectId);
-  const isUnchanged =
-    editorsCreateConfigs === current.editorsCreateConfigs && adminsCopyProject === current.adminsCopyProject;
-  const save = useSaveSettings(projectId, () => setEdits({}));
-  const editsIn = (id: string): Partial<Delegation> => (id === projectId ? edits : { editorsCreateConfigs });
+  const save = useSaveSettings(projectId, form);
+  const editsIn = (id: string): Partial<Delegation> => (id === projectId ? form.edits : { editorsCreateConfigs });
   const submit = (): void =>
     save.submit({
       label: 'Change delegation',
@@ -108,7 +106,7 @@ function DelegationForm({ projectId, current, isBase, isSystemAdmin }: Delegatio
       <Stack maw="36rem" gap="lg">
         <EditorsCreateConfigs
           checked={editorsCreateConfigs}
-          onChange={({ currentTarget }) => setEdits({ ...edits, editorsCreateConfigs: currentTarget.checked })}
+          onChange={({ currentTarget }) => form.edit({ editorsCreateConfigs: currentTarget.checked })}
         />
         {environments.length > 0 && (
           <div className="chosen">
@@ -130,7 +128,7 @@ function DelegationForm({ projectId, current, isBase, isSystemAdmin }: Delegatio
             label="Admins can create projects like this one"
             description="A copy gets its environments, roles, protection and safeguards, but not this permission."
             checked={adminsCopyProject}
-            onChange={({ currentTarget }) => setEdits({ ...edits, adminsCopyProject: currentTarget.checked })}
+            onChange={({ currentTarget }) => form.edit({ adminsCopyProject: currentTarget.checked })}
           />
         )}
         {isBase && !isSystemAdmin && (
@@ -144,7 +142,7 @@ function DelegationForm({ projectId, current, isBase, isSystemAdmin }: Delegatio
           <ChangeButton
             type="submit"
             loading={save.isPending}
-            disabledReason={isUnchanged && !includesEnvironments ? 'No changes' : undefined}
+            disabledReason={!form.isEdited && !includesEnvironments ? 'No changes' : undefined}
           >
             Save
           </ChangeButton>

@@ -18,6 +18,7 @@ import { UserText } from '../../ui/user-text';
 import { maxWorkItems, useCurrentWork } from './current-work';
 import { HomeSection } from './home-section';
 import { WaitingLinks } from './waiting-links';
+import { blockingReasonOf, isOnlyWaiting } from '../change-requests/request-problem';
 
 /** Returns the next scheduled event of each change request, soonest first. Failed ones stay, because they are overdue. */
 const upcomingEvents = (requests: readonly ChangeRequest[]) =>
@@ -30,9 +31,9 @@ const upcomingEvents = (requests: readonly ChangeRequest[]) =>
     })
     .sort((a, b) => Date.parse(a.time) - Date.parse(b.time));
 
-function labelOf({ isLive, state, isBehind, isInvalid, needsAuthor }: ChangeRequest): string {
+function labelOf({ isLive, state, isBehind, isInvalid, needsAuthor, isPastExpiry }: ChangeRequest): string {
   if (isLive) return state === 'failed' ? 'Was due to expire' : 'Expires';
-  if (state === 'failed') return 'Was due';
+  if (state === 'failed' || isPastExpiry) return 'Was due';
   if (isBehind || isInvalid || needsAuthor) return 'Blocked, but due';
   return state === 'open' ? 'If approved, starts' : 'Starts';
 }
@@ -59,9 +60,7 @@ const toRequestRow = (request: ChangeRequest): Row => ({
       <Person id={request.createdBy} name={request.createdByName} />, <RelativeTime time={request.createdAt} />
     </>
   ),
-  reason:
-    request.emergency ??
-    (request.isBehind || request.state === 'failed' || request.state === 'rejected' ? request.problem : null),
+  reason: request.emergency ?? (isOnlyWaiting(request) ? null : blockingReasonOf(request)),
 });
 
 const toRolloutRow = (rollout: RolloutSummary): Row => ({

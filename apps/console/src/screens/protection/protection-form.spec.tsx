@@ -41,7 +41,7 @@ describe('ProtectionForm', () => {
     screen.getByText('This weakens the protection.');
     expect(writes).toEqual([]);
     await user.click(screen.getByRole('button', { name: 'Change protection' }));
-    await waitFor(() => expect(writes).toEqual([{ ...saved, undoHours: 240, secrets: false, approvers: [] }]));
+    await waitFor(() => expect(writes).toEqual([{ approvals: 2, undoHours: 240 }]));
   });
 
   it('shows a team by its name, and saves a stricter protection without asking', async () => {
@@ -50,7 +50,7 @@ describe('ProtectionForm', () => {
     screen.getByDisplayValue('team:SRE');
     await user.click(screen.getByRole('radio', { name: 'No one' }));
     await user.click(getSaveButton());
-    const expected = { ...saved, approvers, secrets: false, emergency: 'nobody', tightenOnly: true };
+    const expected = { approvals: 2, emergency: 'nobody', tightenOnly: true };
     await waitFor(() => expect(writes).toEqual([expected]));
   });
 

@@ -1,5 +1,4 @@
 import { Checkbox, Group, Select, Stack, TextInput, Textarea } from '@mantine/core';
-import { useInputState } from '@mantine/hooks';
 import { useState } from 'react';
 import { projectProtectionQuery } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
@@ -19,6 +18,9 @@ import type { EnvironmentScope } from './environment-scope';
 import type { Protection } from './protection-facts';
 import { approvalOptions, approverNamesOf, emergencyOptions, factsOf, useMembers } from './protection-facts';
 import { RadioList } from '../../ui/radio-list';
+import { ChangedElsewhere } from '../../ui/changed-elsewhere';
+import { FactList } from '../../shell/settings-review';
+import { pickEdited, usePinnedFields } from '../../ui/use-pinned';
 
 const maxUndoHours = 720;
 
@@ -30,50 +32,69 @@ interface ProtectionFormProps {
   readonly environments?: readonly Project[];
 }
 
-const saveProtection = (projectId: string, { approverTeams: _readOnly, ...protection }: Protection, mode: WriteMode) =>
-  retryWrite(async (header) => {
+const fetchProtection = (projectId: string) =>
+  queryClient.fetchQuery({ ...projectProtectionQuery(projectId), staleTime: 0 });
+
+/** The server keeps omitted fields, but requires `approvals`. */
+async function saveProtection(
+  projectId: string,
+  { approverTeams: _readOnly, ...changes }: Partial<Protection>,
+  mode: WriteMode,
+): Promise<void> {
+  const approvals = changes.approvals ?? (await fetchProtection(projectId)).approvals;
+  if (approvals === 0 && changes.approvals === undefined) throw new Error('The protection has been removed elsewhere.');
+  await retryWrite(async (header) => {
     const params = { path: { projectId }, header };
-    if (protection.approvals > 0)
-      await dataOf(api.PUT('/v1/projects/{projectId}/protection', { params, body: { ...protection, ...mode } }));
+    if (approvals > 0)
+      await dataOf(
+        api.PUT('/v1/projects/{projectId}/protection', { params, body: { ...changes, approvals, ...mode } }),
+      );
     else await dataOf(api.DELETE('/v1/projects/{projectId}/protection', { params }));
   });
+}
 
 /** `formProjectId` is the project whose members the form has resolved the approvers with. */
 async function previewProtection(
   projectId: string,
-  requested: Protection,
+  changes: Partial<Protection>,
   formProjectId: string,
 ): Promise<SettingsPreview> {
-  const current = await queryClient.fetchQuery({ ...projectProtectionQuery(projectId), staleTime: 0 });
+  const current = await fetchProtection(projectId);
+  const requested = { ...current, ...changes };
   const members = await Promise.all(
     [projectId, formProjectId].map((id) => queryClient.fetchQuery(allMembersQuery(id))),
   );
   const isWeakening =
-    requested.approvals === 0
+    changes.approvals === 0
       ? current.approvals > 0
-      : await wouldWeaken((mode) => saveProtection(projectId, requested, mode));
+      : await wouldWeaken((mode) => saveProtection(projectId, changes, mode));
   return { before: factsOf(current, members.flat()), after: factsOf(requested, members.flat()), isWeakening };
 }
 
 export function ProtectionForm({ projectId, current, access, environments = [] }: ProtectionFormProps) {
-  const [formValues, setFormValues] = useState(current);
-  const [hours, setHours] = useState(String(current.undoHours));
-  const [coversSecrets, setCoversSecrets] = useInputState(current.secrets ?? current.approvals === 0);
+  const form = usePinnedFields({
+    approvals: current.approvals,
+    undoHours: String(current.undoHours),
+    emergency: current.emergency,
+    secrets: current.secrets ?? current.approvals === 0,
+    approvers: current.approvers ?? [],
+  });
+  const { values } = form;
   const members = useMembers(projectId);
   const { toName, toApprover } = approverNamesOf(members, current);
-  const [editedApprovers, setEditedApprovers] = useState<string>();
-  const approversText = editedApprovers ?? current.approvers?.map(toName).join('\n') ?? '';
   const [scope, setScope] = useState<EnvironmentScope>('undecided');
   const includesEnvironments = scope === 'all';
-  const save = useSaveSettings(projectId);
-  const isProtected = formValues.approvals > 0;
-  const isValidHours = /^\d+$/.test(hours) && Number(hours) <= maxUndoHours;
-  const approvers = approversText
-    .split('\n')
-    .map((line) => toApprover(line.trim()))
-    .filter((approver) => approver !== '');
-  const requested = { ...formValues, undoHours: Number(hours), secrets: coversSecrets, approvers };
-  const isUnchanged = JSON.stringify(factsOf(requested, members)) === JSON.stringify(factsOf(current, members));
+  const save = useSaveSettings(projectId, form);
+  const isProtected = values.approvals > 0;
+  const isValidHours = /^\d+$/.test(values.undoHours) && Number(values.undoHours) <= maxUndoHours;
+  const approvers = values.approvers.map((line) => toApprover(line.trim())).filter((approver) => approver !== '');
+  const requested = { ...values, undoHours: Number(values.undoHours), approvers };
+  const { approverTeams } = current;
+  // An environment, and a protection that is new, get every field.
+  const changesIn = (id: string): Partial<Protection> =>
+    id === projectId && current.approvals > 0 ? pickEdited(form, requested) : { ...requested, approverTeams };
+  const isUnchanged =
+    JSON.stringify(factsOf({ ...requested, approverTeams }, members)) === JSON.stringify(factsOf(current, members));
   const findDisabledReason = (): string | undefined => {
     if (isProtected && !isValidHours) return `The undo window must be a whole number from 0 to ${maxUndoHours}`;
     if (isUnchanged && !includesEnvironments) return 'No changes';
@@ -87,8 +108,8 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
       warning: isProtected ? 'This weakens the protection.' : 'This removes the protection.',
       successMessage: isProtected ? 'Protection updated.' : 'Protection removed.',
       environments: includesEnvironments ? environments : [],
-      preview: (id) => previewProtection(id, requested, projectId),
-      write: (id, mode) => saveProtection(id, requested, mode),
+      preview: (id) => previewProtection(id, changesIn(id), projectId),
+      write: (id, mode) => saveProtection(id, changesIn(id), mode),
     });
   return (
     <Form onSubmit={submit}>
@@ -98,16 +119,16 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
           description="Authors cannot approve their own changes, even if they are administrators."
           data={approvalOptions}
           allowDeselect={false}
-          value={String(formValues.approvals)}
-          onChange={(count) => setFormValues({ ...formValues, approvals: Number(count) })}
+          value={String(values.approvals)}
+          onChange={(count) => form.edit({ approvals: Number(count) })}
         />
         {isProtected && (
           <>
             <Checkbox
               label="Protect secrets too"
               description="Rotating a secret requires the same approvals and stages as changing a config."
-              checked={coversSecrets}
-              onChange={setCoversSecrets}
+              checked={values.secrets}
+              onChange={({ currentTarget }) => form.edit({ secrets: currentTarget.checked })}
             />
             <Textarea
               label="Approvers"
@@ -115,23 +136,25 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
               autosize
               minRows={2}
               spellCheck={false}
-              value={approversText}
-              onChange={({ currentTarget }) => setEditedApprovers(currentTarget.value)}
+              value={values.approvers.map(toName).join('\n')}
+              onChange={({ currentTarget }) =>
+                form.edit({ approvers: currentTarget.value.split('\n').map(toApprover) })
+              }
             />
             {current.approvers && isUnchanged && <Approvers changes={[{ projectId, operation: 'update' }]} />}
             <TextInput
               label="Undo window (hours)"
               description="Within this time after a change, undoing it does not require approval."
               inputMode="numeric"
-              value={hours}
-              onChange={(event) => setHours(event.currentTarget.value.trim())}
+              value={values.undoHours}
+              onChange={(event) => form.edit({ undoHours: event.currentTarget.value.trim() })}
             />
             <RadioList
               label="Who can make emergency changes"
               description="An emergency change bypasses approval. It requires a reason, and stays flagged until another editor acknowledges it."
-              value={formValues.emergency}
+              value={values.emergency}
               options={emergencyOptions}
-              onChange={(emergency) => setFormValues({ ...formValues, emergency })}
+              onChange={(emergency) => form.edit({ emergency })}
             />
           </>
         )}
@@ -145,9 +168,17 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
             onChange={setScope}
           />
         )}
+        <ChangedElsewhere pin={form}>
+          <FactList facts={factsOf(current, members)} />
+        </ChangedElsewhere>
         {save.error && <ErrorAlert error={save.error} />}
         <Group>
-          <ChangeButton type="submit" loading={save.isPending} disabledReason={findDisabledReason()}>
+          <ChangeButton
+            type="submit"
+            loading={save.isPending}
+            disabled={form.isOutdated}
+            disabledReason={findDisabledReason()}
+          >
             Save
           </ChangeButton>
           <CurrentEnvironment projectId={projectId} />

@@ -1,34 +1,24 @@
 import { Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import { Fragment } from 'react';
 import { projectProtectionQuery } from '../../api/change-requests';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useEnvironments } from '../../shell/use-environments';
 import { FormSection } from '../../ui/form-section';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
-import { UserText } from '../../ui/user-text';
 import type { Protection } from './protection-facts';
 import { factsOf, useMembers } from './protection-facts';
 import { ProtectionForm } from './protection-form';
 import { SafeguardsSection } from './safeguards-section';
+import { FactList } from '../../shell/settings-review';
 
 /** A read-only view for users who cannot change protection. Disabled inputs would have poor contrast. */
 function ProtectionSummary({ projectId, current }: { readonly projectId: string; readonly current: Protection }) {
   const facts = factsOf(current, useMembers(projectId));
   return (
     <Stack>
-      <dl className="facts">
-        {Object.entries(facts).map(([label, text]) => (
-          <Fragment key={label}>
-            <dt>{label}</dt>
-            <dd>
-              <UserText>{text}</UserText>
-            </dd>
-          </Fragment>
-        ))}
-      </dl>
+      <FactList facts={facts} />
       <Text size="sm" c="dimmed">
         Project admins can change these settings.
       </Text>
@@ -54,7 +44,7 @@ export function ProtectionScreen() {
               {({ role, isAdmin }) =>
                 isAdmin || role === 'admin' ? (
                   <ProtectionForm
-                    key={`${projectId} ${JSON.stringify(current)}`}
+                    key={projectId}
                     projectId={projectId}
                     current={current}
                     environments={environments}

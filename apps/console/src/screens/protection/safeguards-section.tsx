@@ -1,5 +1,4 @@
 import { Alert, Checkbox, Group, Stack } from '@mantine/core';
-import { useInputState } from '@mantine/hooks';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
@@ -17,6 +16,7 @@ import {
   toPlan,
   validatePlan,
 } from '../../editing/publishing/stages/rollout-plan';
+import type { RolloutPlan } from '../../editing/publishing/stages/rollout-plan';
 import { CurrentEnvironment } from '../../shell/current-environment';
 import type { Project } from '../../ui/project-family';
 import type { Facts, SettingsPreview } from '../../shell/settings-review';
@@ -31,6 +31,8 @@ import { UserText } from '../../ui/user-text';
 import { Form } from '../../ui/form';
 import { EnvironmentScopeField, undecidedScopeReason } from './environment-scope';
 import type { EnvironmentScope } from './environment-scope';
+import { ChangedElsewhere } from '../../ui/changed-elsewhere';
+import { pickEdited, usePinnedFields } from '../../ui/use-pinned';
 
 type Settings = Pick<Safeguards, 'stages' | 'checks' | 'requireWork' | 'sizeGuard'>;
 
@@ -49,7 +51,6 @@ interface SafeguardsProps {
 export function SafeguardsSection({ projectId, environments }: SafeguardsProps) {
   const query = useQuery(safeguardsQuery(projectId));
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
-  // Saving replaces the form, so its result is kept here.
   const [blocked, setBlocked] = useState<readonly BlockedSchedule[]>([]);
   return (
     <FormSection
@@ -59,11 +60,7 @@ export function SafeguardsSection({ projectId, environments }: SafeguardsProps) 
       <QueryView query={query}>
         {(current) =>
           access?.isAdmin || access?.role === 'admin' ? (
-            <SafeguardsForm
-              key={`${projectId} ${JSON.stringify(current)}`}
-              {...{ projectId, environments, current }}
-              onBlocked={setBlocked}
-            />
+            <SafeguardsForm key={projectId} {...{ projectId, environments, current }} onBlocked={setBlocked} />
           ) : (
             <SafeguardsSummary current={current} />
           )
@@ -101,7 +98,7 @@ const SafeguardsSummary = ({ current: { stages, checks, requireWork, sizeGuard }
   </dl>
 );
 
-const saveSafeguards = (projectId: string, body: Settings & WriteMode) =>
+const saveSafeguards = (projectId: string, body: Partial<Settings> & WriteMode) =>
   retryWrite((header) =>
     dataOf(api.PUT('/v1/projects/{projectId}/safeguards', { params: { path: { projectId }, header }, body })),
   );
@@ -113,11 +110,11 @@ const factsOf = ({ stages, checks, requireWork, sizeGuard }: Settings): Facts =>
   'Size guard': sizeGuard ? 'On' : 'Off',
 });
 
-const previewSafeguards = async (projectId: string, requested: Settings): Promise<SettingsPreview> => ({
-  before: factsOf(await queryClient.fetchQuery({ ...safeguardsQuery(projectId), staleTime: 0 })),
-  after: factsOf(requested),
-  isWeakening: await wouldWeaken((mode) => saveSafeguards(projectId, { ...requested, ...mode })),
-});
+async function previewSafeguards(projectId: string, changes: Partial<Settings>): Promise<SettingsPreview> {
+  const current = await queryClient.fetchQuery({ ...safeguardsQuery(projectId), staleTime: 0 });
+  const isWeakening = await wouldWeaken((mode) => saveSafeguards(projectId, { ...changes, ...mode }));
+  return { before: factsOf(current), after: factsOf({ ...current, ...changes }), isWeakening };
+}
 
 interface FormProps extends SafeguardsProps {
   readonly current: Safeguards;
@@ -126,32 +123,38 @@ interface FormProps extends SafeguardsProps {
 
 function SafeguardsForm({ projectId, environments, current, onBlocked }: FormProps) {
   const savedPlan = toPlan(current.defaultStages, current);
-  const [plan, setPlan] = useState(savedPlan);
-  const [requiresStages, setRequiresStages] = useInputState(current.stages !== null);
-  const [sizeGuard, setSizeGuard] = useInputState(current.sizeGuard);
+  const form = usePinnedFields({
+    stages: { isRequired: current.stages !== null, inputs: savedPlan.stages },
+    checks: savedPlan.checks,
+    requireWork: current.requireWork === true,
+    sizeGuard: current.sizeGuard,
+  });
+  const { stages, checks, requireWork, sizeGuard } = form.values;
+  const plan = { ...savedPlan, stages: stages.inputs, checks };
+  const setPlan = (next: RolloutPlan): void =>
+    form.edit({ stages: { ...stages, inputs: next.stages }, checks: next.checks });
   const [scope, setScope] = useState<EnvironmentScope>('undecided');
   const includesEnvironments = scope === 'all';
-  const save = useSaveSettings(projectId);
-  const usedPlan = requiresStages ? plan : { ...plan, stages: savedPlan.stages };
-  const isUnchanged =
-    JSON.stringify([usedPlan, requiresStages, sizeGuard]) ===
-    JSON.stringify([savedPlan, current.stages !== null, current.sizeGuard]);
+  const save = useSaveSettings(projectId, form);
+  const usedPlan = stages.isRequired ? plan : { ...plan, stages: savedPlan.stages };
+  const body = fromPlan(usedPlan);
+  const requested = { stages: stages.isRequired ? body.stages : null, checks: body.checks, requireWork, sizeGuard };
+  const changesIn = (id: string): Partial<Settings> => (id === projectId ? pickEdited(form, requested) : requested);
+  const isUnchanged = JSON.stringify(factsOf(requested)) === JSON.stringify(factsOf(current));
   const findDisabledReason = (): string | undefined => {
     if (isUnchanged && !includesEnvironments) return 'Nothing to update';
     return environments.length > 0 && scope === 'undecided' ? undecidedScopeReason : validatePlan(usedPlan);
   };
   const submit = (): void => {
-    const { stages, checks } = fromPlan(usedPlan);
-    const requested = { stages: requiresStages ? stages : null, checks, requireWork: plan.requireWork, sizeGuard };
     const blocked: BlockedSchedule[] = [];
     save.submit({
       label: 'Change safeguards',
       warning: 'This weakens the safeguards.',
       successMessage: 'Safeguards updated.',
       environments: includesEnvironments ? environments : [],
-      preview: (id) => previewSafeguards(id, requested),
+      preview: (id) => previewSafeguards(id, changesIn(id)),
       write: async (id, mode) => {
-        const { blockedSchedules } = await saveSafeguards(id, { ...requested, ...mode });
+        const { blockedSchedules } = await saveSafeguards(id, { ...changesIn(id), ...mode });
         blocked.push(...blockedSchedules.map((request) => ({ ...request, projectId: id })));
         onBlocked([...blocked]);
       },
@@ -163,22 +166,22 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
         <Checkbox
           label="Require rollouts"
           description="Updates need stages that are at least as cautious as the required ones. Emergency changes, and undo within the undo window, are still published immediately."
-          checked={requiresStages}
-          onChange={setRequiresStages}
+          checked={stages.isRequired}
+          onChange={({ currentTarget }) => form.edit({ stages: { ...stages, isRequired: currentTarget.checked } })}
         />
-        {requiresStages && <StageFields plan={plan} onChange={setPlan} error={save.error} />}
+        {stages.isRequired && <StageFields plan={plan} onChange={setPlan} error={save.error} />}
         <CheckFields plan={plan} onChange={setPlan} error={save.error} />
         <Checkbox
           label="Require work in every rollout"
           description={`${requiredWorkDescription} Otherwise that applies only if an instance counts them, and a change request can opt out.`}
-          checked={plan.requireWork === true}
-          onChange={({ currentTarget }) => setPlan({ ...plan, requireWork: currentTarget.checked })}
+          checked={requireWork}
+          onChange={({ currentTarget }) => form.edit({ requireWork: currentTarget.checked })}
         />
         <Checkbox
           label="Size guard"
           description="Asks for confirmation if a list, object or text of ten or more entries or lines loses over half of them, or doubles."
           checked={sizeGuard}
-          onChange={setSizeGuard}
+          onChange={({ currentTarget }) => form.edit({ sizeGuard: currentTarget.checked })}
         />
         {environments.length > 0 && (
           <div>
@@ -186,9 +189,17 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
             <EnvironmentSafeguards environments={environments} />
           </div>
         )}
+        <ChangedElsewhere pin={form}>
+          <SafeguardsSummary current={current} />
+        </ChangedElsewhere>
         {save.error && planErrorsOf(save.error).size === 0 && <ErrorAlert error={save.error} />}
         <Group>
-          <ChangeButton type="submit" loading={save.isPending} disabledReason={findDisabledReason()}>
+          <ChangeButton
+            type="submit"
+            loading={save.isPending}
+            disabled={form.isOutdated}
+            disabledReason={findDisabledReason()}
+          >
             Update safeguards
           </ChangeButton>
           <CurrentEnvironment projectId={projectId} />

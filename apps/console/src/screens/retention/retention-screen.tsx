@@ -17,6 +17,9 @@ import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { UserText } from '../../ui/user-text';
 import { Form } from '../../ui/form';
+import { queryClient } from '../../api/queries';
+import { ChangedElsewhere } from '../../ui/changed-elsewhere';
+import { usePinnedFields } from '../../ui/use-pinned';
 
 type Policy = ApiSchemas['RetentionDto'];
 
@@ -45,9 +48,7 @@ export function RetentionScreen() {
       subtitle="A retention policy prunes the contents of old versions. Their authors, times and notes stay. Each environment has its own policy."
     >
       <QueryView query={useQuery(retentionQuery(projectId))}>
-        {(current) => (
-          <RetentionForm key={`${projectId} ${JSON.stringify(current)}`} projectId={projectId} current={current} />
-        )}
+        {(current) => <RetentionForm key={projectId} projectId={projectId} current={current} />}
       </QueryView>
     </Screen>
   );
@@ -55,15 +56,22 @@ export function RetentionScreen() {
 
 function RetentionForm({ projectId, current }: { readonly projectId: string; readonly current: Policy }) {
   const environments = useEnvironments(projectId);
-  const [isOn, setIsOn] = useInputState(current.versions !== null);
-  const [versions, setVersions] = useInputState(String(current.versions ?? 100));
-  const [days, setDays] = useInputState(String(current.days ?? 30));
+  const saved = {
+    isOn: current.versions !== null,
+    versions: String(current.versions ?? 100),
+    days: String(current.days ?? 30),
+  };
+  // The API takes the whole policy, so it is pinned as one field.
+  const form = usePinnedFields({ inputs: saved });
+  const { isOn, versions, days } = form.values.inputs;
+  const edit = (changes: Partial<typeof saved>): void => form.edit({ inputs: { ...form.values.inputs, ...changes } });
   const [includesEnvironments, setIncludesEnvironments] = useInputState(false);
   const [isConfirming, dialog] = useDisclosure();
   const policy = isOn ? { versions: Number(versions), days: Number(days) } : { versions: null, days: null };
   const save = useChange(
     async (requested: Policy) => {
-      await savePolicy(projectId, requested);
+      queryClient.setQueryData(retentionQuery(projectId).queryKey, await savePolicy(projectId, requested));
+      form.reset();
       if (includesEnvironments) await changeEach(environments, ({ id }) => savePolicy(id, requested));
     },
     { invalidates: [['project']], successMessage: () => 'Retention updated.', showsErrorsInline: true },
@@ -73,6 +81,7 @@ function RetentionForm({ projectId, current }: { readonly projectId: string; rea
     if (isOn) dialog.open();
     else save.mutate(policy);
   };
+  if (isConfirming && form.isOutdated) dialog.close();
   return (
     <Form onSubmit={submit}>
       <Stack gap="lg" maw="36rem">
@@ -80,7 +89,7 @@ function RetentionForm({ projectId, current }: { readonly projectId: string; rea
           label="Prune old versions"
           description="Versions that are in use, such as the base of an environment, are always kept. Turning this off does not restore pruned contents."
           checked={isOn}
-          onChange={setIsOn}
+          onChange={({ currentTarget }) => edit({ isOn: currentTarget.checked })}
         />
         {isOn && (
           <>
@@ -92,7 +101,7 @@ function RetentionForm({ projectId, current }: { readonly projectId: string; rea
               label="Versions to keep"
               description="Each config keeps this many of its newest versions. Undoing the last change needs at least 2."
               value={versions}
-              onChange={setVersions}
+              onChange={({ currentTarget }) => edit({ versions: currentTarget.value })}
             />
             <TextInput
               type="number"
@@ -102,7 +111,7 @@ function RetentionForm({ projectId, current }: { readonly projectId: string; rea
               label="Days to keep"
               description="It also keeps every content that was current within this many days."
               value={days}
-              onChange={setDays}
+              onChange={({ currentTarget }) => edit({ days: currentTarget.value })}
             />
           </>
         )}
@@ -121,11 +130,13 @@ function RetentionForm({ projectId, current }: { readonly projectId: string; rea
             </ul>
           </div>
         )}
+        <ChangedElsewhere pin={form}>Each config now {describePolicy(current)}.</ChangedElsewhere>
         {save.error && <ErrorAlert error={save.error} />}
         <Group>
           <ChangeButton
             type="submit"
             loading={save.isPending}
+            disabled={form.isOutdated}
             disabledReason={isUnchanged ? 'Nothing to update' : undefined}
           >
             Update retention

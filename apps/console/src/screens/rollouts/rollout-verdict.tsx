@@ -6,6 +6,7 @@ import { describeApp } from '../../ui/app-names';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 import { useFailingApps } from './use-failing-apps';
+import { Person } from '../../ui/people';
 
 interface VerdictProps {
   readonly rollout: Rollout;
@@ -133,12 +134,20 @@ function Halted({ rollout }: VerdictProps) {
   );
 }
 
-function StagesOutcome({ rollout: { unstaged, reason } }: VerdictProps) {
+function StagesOutcome({ rollout: { unstaged, reason, events } }: VerdictProps) {
   if (unstaged) return 'No instance could take part, so it was published without stages.';
   if (reason === null) return 'All stages passed.';
+  const { actorId, actorName = null } = events.at(-1) ?? {};
   return (
     <>
-      The remaining stages were skipped: <UserText>{reason}</UserText>
+      The remaining stages were skipped
+      {actorId && (
+        <>
+          {' '}
+          by <Person id={actorId} name={actorName} />
+        </>
+      )}
+      : <UserText>{reason}</UserText>
     </>
   );
 }

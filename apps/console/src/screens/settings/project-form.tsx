@@ -9,21 +9,12 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
 import { ChangedElsewhere } from '../../ui/changed-elsewhere';
 import { usePinnedFields } from '../../ui/use-pinned';
-import { UserText } from '../../ui/user-text';
+import { FactList } from '../../shell/settings-review';
 
 type Edits = ApiSchemas['UpdateProjectDto'];
 
 export const ProjectFacts = ({ project: { name, description } }: { readonly project: Project }) => (
-  <dl className="facts">
-    <dt>Name</dt>
-    <dd>
-      <UserText>{name}</UserText>
-    </dd>
-    <dt>Description</dt>
-    <dd>
-      <UserText>{description ?? 'None'}</UserText>
-    </dd>
-  </dl>
+  <FactList facts={{ Name: name, Description: description ?? 'None' }} />
 );
 
 /** Edits the name and description of a project or an environment. */

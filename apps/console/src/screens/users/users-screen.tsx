@@ -27,6 +27,8 @@ import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { RevokeTokensCheckbox } from '../account/revoke-tokens-checkbox';
 import { PendingRequests } from './pending-requests';
+import { ChangedElsewhere } from '../../ui/changed-elsewhere';
+import { usePinnedFields } from '../../ui/use-pinned';
 
 const toRestorableUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'email'>): Restorable => ({
   id,
@@ -125,7 +127,12 @@ function AllUsers({ currentUserId }: { readonly currentUserId: string }) {
           <PendingRequests userId={userToDelete.id} />
         </DeletionDialog>
       )}
-      {userToEdit && <EditUser user={userToEdit} onClose={() => setUserToEdit(undefined)} />}
+      {userToEdit && (
+        <EditUser
+          user={list.data?.find(({ id }) => id === userToEdit.id) ?? userToEdit}
+          onClose={() => setUserToEdit(undefined)}
+        />
+      )}
     </Screen>
   );
 }
@@ -230,15 +237,13 @@ interface EditUserProps {
 function EditUser({ user, onClose }: EditUserProps) {
   const { id: userId, email } = user;
   const { data: currentUser } = useQuery(currentUserQuery());
-  const [name, setName] = useInputState(user.name ?? '');
+  const form = usePinnedFields({ name: user.name, isAdmin: user.isAdmin });
   const [password, setPassword] = useInputState('');
-  const [isAdmin, setIsAdmin] = useInputState(user.isAdmin);
   const [revokeTokens, setRevokeTokens] = useState(false);
   const body = {
-    ...(name !== (user.name ?? '') && { name: name || null }),
+    ...form.edits,
     ...(password && { password }),
     ...(password && revokeTokens && { revokeTokens }),
-    ...(isAdmin !== user.isAdmin && { isAdmin }),
   };
   const updateUser = useChange(
     (_input: undefined, header) =>
@@ -254,7 +259,7 @@ function EditUser({ user, onClose }: EditUserProps) {
     <FormDialog
       title={`Edit ${email}`}
       submitLabel={body.isAdmin ? 'Make system administrator' : 'Save'}
-      canSubmit={Object.keys(body).length > 0}
+      canSubmit={Object.keys(body).length > 0 && !form.isOutdated}
       mutation={updateUser}
       onSubmit={() => updateUser.mutate(undefined)}
       onClose={onClose}
@@ -264,8 +269,8 @@ function EditUser({ user, onClose }: EditUserProps) {
         description="Optional"
         autoComplete="off"
         data-autofocus
-        value={name}
-        onChange={setName}
+        value={form.values.name ?? ''}
+        onChange={({ currentTarget }) => form.edit({ name: currentTarget.value || null })}
       />
       {/* Users change their own password under “Sessions and tokens”, which also asks for the current one. */}
       {currentUser && currentUser.id !== userId && (
@@ -278,7 +283,19 @@ function EditUser({ user, onClose }: EditUserProps) {
         />
       )}
       {password && <RevokeTokensCheckbox userId={userId} checked={revokeTokens} onChange={setRevokeTokens} />}
-      <SystemAdminCheckbox checked={isAdmin} onChange={setIsAdmin} />
+      <SystemAdminCheckbox
+        checked={form.values.isAdmin}
+        onChange={({ currentTarget }) => form.edit({ isAdmin: currentTarget.checked })}
+      />
+      <ChangedElsewhere pin={form}>
+        {user.name === null ? (
+          'The name was removed.'
+        ) : (
+          <>
+            The name is now <UserText>{user.name}</UserText>.
+          </>
+        )}
+      </ChangedElsewhere>
     </FormDialog>
   );
 }

@@ -87,8 +87,9 @@ export function describeEnd(
       ...(untested ? [untested] : []),
       ...caveats,
     ].join(' ');
+    const finisher = rollout.events.findLast(({ type }) => type === 'finished')?.actorName;
     return [
-      ...(reason ? [`Finished early: ${reason}`] : []),
+      ...(reason ? [`Finished early${finisher ? ` by ${finisher}` : ''}: ${reason}`] : []),
       ...describeAssessments(rollout, { onlyCounts: true }),
       result,
     ];

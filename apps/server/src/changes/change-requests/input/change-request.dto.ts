@@ -278,6 +278,18 @@ export class RequestDto {
 
   @ApiPropertyOptional({
     example: true,
+    description: 'Present if `until` has passed before the change was published. It needs an edit, not an approval.',
+  })
+  readonly isPastExpiry?: boolean;
+
+  @ApiPropertyOptional({
+    example: 'It was not published automatically. The reason at that time: It needs one more approval.',
+    description: 'Why the server has not published it. Present if `state` is `failed`, but `problem` is null by now.',
+  })
+  readonly failure?: string;
+
+  @ApiPropertyOptional({
+    example: true,
     description:
       'Present if a patch no longer applies to its config, or a rotation is outdated, which `update` cannot resolve.',
   })

@@ -24,7 +24,7 @@ type RebaseResult =
   | { readonly kind: 'conflict'; readonly messages: readonly string[] };
 
 const conflict = (message: string): RebaseResult => ({ kind: 'conflict', messages: [message] });
-const conflictAdvice = 'withdraw the change request and open a new one';
+const conflictAdvice = 'edit the change request to resolve the conflict';
 
 /**
  * Rebases the items of a change request onto the current versions of their configs. A patch is validated again, and

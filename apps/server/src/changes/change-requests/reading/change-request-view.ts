@@ -2,7 +2,7 @@ import { withoutAdvice } from '../../../common/problems/rejected';
 import { findAuthorProblem } from '../../changesets/publication.rules';
 import type { VisibleProjects } from '../../changesets/visible-projects';
 import type { Caller } from '../../../common/caller';
-import { inCurrentWording, parseReopenedNote } from '../../../common/problems/released-messages';
+import { inCurrentWording, noteInCurrentWording, parseReopenedNote } from '../../../common/problems/released-messages';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { projects } from '../../../access/projects/projects.table';
 import { actorName } from '../../../access/roles/actor-name.rules';
@@ -140,6 +140,7 @@ export function toActiveView(
         isLive: false,
         problem: isReady ? describeOverdueRollout(state, changeRequest, now) : inCurrentWording(blocker),
       };
+  const isPastExpiry = hasMissedExpiry(changeRequest, now);
   const needsAuthor = changeRequest.state !== 'published' && findAuthorProblem(state, changeRequest) !== undefined;
   return {
     ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
@@ -161,11 +162,28 @@ export function toActiveView(
     ...(isInvalid && { isInvalid }),
     ...(isSuperseded && { isSuperseded }),
     ...(needsAuthor && { needsAuthor }),
+    ...(isPastExpiry && { isPastExpiry }),
+    ...(changeRequest.state === 'failed' && isReady && { failure: describeFailure(changeRequest, seesAllProjects) }),
     ...(changeRequest.tokenId !== null && { isOpenedWithToken: true }),
     // `seen` is the API's name for acknowledged. An emergency change is active only until it is acknowledged.
     isSeen: changeRequest.emergency === null,
-    actions: availableActions(state, caller, changeRequest, { isOutdated, isReady, isLive: status.isLive }),
+    actions: availableActions(state, caller, changeRequest, {
+      isOutdated,
+      isReady,
+      isPastExpiry,
+      isLive: status.isLive,
+    }),
   };
+}
+
+const hasMissedExpiry = ({ state, until }: ChangeRequestEntity, now: string): boolean =>
+  state !== 'published' && until !== null && until <= now;
+
+/** The stored reason may quote any of the projects. */
+function describeFailure({ problem }: ChangeRequestEntity, seesAllProjects: boolean): string {
+  const reason =
+    problem !== null && seesAllProjects ? ` The reason at that time: ${noteInCurrentWording(problem)}` : '';
+  return `It was not published automatically.${reason}`;
 }
 
 function findOutdatedRotation(state: StateView, changeRequest: ChangeRequestEntity): OutdatedReason | undefined {
@@ -204,7 +222,7 @@ function findBlocker(
   { now, outdatedReason, isInvalid }: Omit<ViewContext, 'visible' | 'isSuperseded'>,
   approvalProblem: string | null,
 ): string | null {
-  const { state: storedState, problem, publishAt, until } = changeRequest;
+  const { state: storedState, problem, publishAt } = changeRequest;
   if (storedState === 'published') return null;
   if (storedState === 'rejected')
     return problem === null ? 'This change request was rejected.' : `Rejected: ${problem}`;
@@ -212,10 +230,11 @@ function findBlocker(
   if (activeRolloutOf(state, changeRequest.id)) return 'Its rollout is in progress.';
   const authorProblem = findAuthorProblem(state, changeRequest);
   if (authorProblem !== undefined) return authorProblem;
+  if (hasMissedExpiry(changeRequest, now))
+    return 'The expiry time has passed, so it can no longer be published. Its author can choose a new one.';
   if (outdatedReason !== undefined) return outdatedReason.message;
   if (isInvalid) return 'It no longer passes validation, because a schema or secret has changed.';
   if (approvalProblem !== null) return approvalProblem;
-  if (until !== null && until <= now) return 'The expiry time has passed. Choose a new one.';
   return publishAt !== null && publishAt > now ? `Scheduled for ${publishAt}.` : null;
 }
 
@@ -229,7 +248,12 @@ function availableActions(
   state: StateView,
   caller: Caller,
   changeRequest: ChangeRequestEntity,
-  { isOutdated, isReady, isLive }: Readonly<Record<'isOutdated' | 'isReady' | 'isLive', boolean>>,
+  {
+    isOutdated,
+    isReady,
+    isLive,
+    isPastExpiry,
+  }: Readonly<Record<'isOutdated' | 'isReady' | 'isLive' | 'isPastExpiry', boolean>>,
 ): readonly ChangeRequestAction[] {
   const { actorId, token } = caller;
   if (actorId === null) return [];
@@ -242,12 +266,12 @@ function availableActions(
   const reviewable = reviewableProjectsOf(state, caller, requiredRoles);
   // API tokens cannot approve or reject.
   const mayReview = reviewable.length > 0 && !token && changeRequest.state !== 'rejected';
-  const mayApprove = mayReview && !isAuthor && !isOutdated && !hasLostProject(changeRequest);
+  const mayApprove = mayReview && !isAuthor && !isOutdated && !isPastExpiry && !hasLostProject(changeRequest);
   const actions: readonly (readonly [ChangeRequestAction, boolean])[] = [
     ['approve', mayApprove && !hasApproved(projectApprovalsOf(state, changeRequest), actorId, reviewable)],
     ['reject', mayReview],
     ['edit', isEditable],
-    ['update', isEditable && isOutdated],
+    ['update', isEditable && isOutdated && !isPastExpiry],
     ['withdraw', mayWithdraw(state, caller, changeRequest)],
     [changeRequest.stages ? 'start' : 'publish', hasRoles && isReady],
     ['reopen', mayReopen(state, caller, changeRequest)],
@@ -256,16 +280,26 @@ function availableActions(
 }
 
 /** Returns whether the change request is waiting for an action by the caller. */
-export function needsActionFrom(caller: Caller, { actions, state, createdBy, isSuperseded }: RequestDto): boolean {
+export function needsActionFrom(
+  caller: Caller,
+  { actions, state, createdBy, isSuperseded, isPastExpiry }: RequestDto,
+): boolean {
   if (isSuperseded) return false;
   if (actions.includes('approve') || actions.includes('seen')) return true;
   const canProceed = actions.some((action) => ['publish', 'start', 'update'].includes(action));
-  return createdBy === caller.actorId && (canProceed || state === 'rejected' || state === 'failed');
+  return (
+    createdBy === caller.actorId && (canProceed || isPastExpiry === true || state === 'rejected' || state === 'failed')
+  );
 }
 
 /** A quick check that needs no database. If it returns false, so does `needsActionFrom`. */
 export function mayNeedActionFrom(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean {
   if (changeRequest.createdBy === caller.actorId) return true;
-  const actions = availableActions(state, caller, changeRequest, { isOutdated: false, isReady: false, isLive: false });
+  const actions = availableActions(state, caller, changeRequest, {
+    isOutdated: false,
+    isReady: false,
+    isLive: false,
+    isPastExpiry: false,
+  });
   return actions.includes('approve') || actions.includes('seen');
 }

@@ -76,7 +76,7 @@ export class OutdatedItems {
     const options = { maxDepth: this.settings.maxDepth, guards: guardsOf(item, changeRequest) };
     const result = await contentJobs.patchContent({ content: current.content, patch, ...options });
     if (!('error' in result)) return undefined;
-    const message = `${key}: ${result.error.message}. Withdraw the change request and open a new one.`;
+    const message = `${key}: ${result.error.message}. Edit the change request to resolve the conflict.`;
     return { message, isConflict: true };
   }
 

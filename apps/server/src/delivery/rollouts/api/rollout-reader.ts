@@ -54,8 +54,17 @@ const latestEventsSql = `SELECT request_id, index, type FROM (
     WHERE project_id = ANY ($1::text[] || $4::text[]) ORDER BY request_id, index DESC
   ) AS latest WHERE attempt < $2 AND ${concernsProjectsSql} ORDER BY attempt DESC LIMIT $3`;
 
-const eventsSql = `SELECT index, type, at, actor_id, attempt, stage, reason FROM rollout_events
-  WHERE request_id = $1 ORDER BY index DESC LIMIT ${maxListedEvents}`;
+/**
+ * The server publishes a rollout, so its `finished` event has no actor. If a user has skipped the remaining stages, only
+ * the audit log names them. The summaries of released commands never change.
+ */
+const finisherSql = `SELECT audit.actor_id FROM audit_records AS audit
+  WHERE event.type = 'finished' AND audit.command = 'rollout.control@1' AND audit.index BETWEEN event.attempt AND event.index
+    AND audit.subject_id = $1 AND audit.outcome = 'applied' AND audit.summary LIKE 'finish %'
+  ORDER BY audit.index LIMIT 1`;
+
+const eventsSql = `SELECT index, type, at, coalesce(actor_id, (${finisherSql})) AS actor_id,
+  attempt, stage, reason FROM rollout_events AS event WHERE request_id = $1 ORDER BY index DESC LIMIT ${maxListedEvents}`;
 
 interface EventRow extends Pick<RolloutEventEntity, 'type' | 'stage' | 'reason'> {
   readonly index: string;
