@@ -55,7 +55,8 @@ function reportDecision(decision: Decision, request: ChangeRequestDetail): void 
   if (request.rollout?.state === 'running') return notifySuccess('Change request approved. Its rollout has started.');
   if (request.rollout?.state === 'halted')
     return notifyWarning(`Approved, but its rollout was halted. ${rewordForConsole(request.rollout.reason ?? '')}`);
-  if (request.state === 'failed') return notifyWarning(`Approved, not live yet. ${blockingReasonOf(request) ?? ''}`);
+  if (request.state === 'failed')
+    return notifyWarning(`Approved, but not live yet. ${blockingReasonOf(request) ?? ''}`);
   if (isPublicationOverdue(request)) return notifyWarning('Approved, but the change could not go live yet.');
   notifySuccess(isAwaitingPublication(request) ? 'Approved, not live yet.' : successMessages.approve);
 }

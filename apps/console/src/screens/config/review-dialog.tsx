@@ -81,7 +81,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
     content: new JsonText(text),
   };
   const dryRun = useDryRun([item]);
-  const isConflict = hasCode(publish.error, 'version-conflict');
+  const isConflict = hasCode(publish.error, 'version-conflict') || (current.version > base.version && publish.isIdle);
   return (
     <Dialog onClose={onClose} size="xl" title={`Publish ${current.key}`}>
       <Stack>
