@@ -102,6 +102,21 @@ export const reachableProjectsQuery = (q = '') =>
     return dataOf(api.GET('/v1/projects', { params: { query }, signal }));
   });
 
+/** All projects and environments that the user can see, sorted as `PROJECT/ENVIRONMENT`. */
+export const allProjectsQuery = () =>
+  queryOptions({
+    queryKey: ['projects', 'environments', 'all'],
+    queryFn: async ({ signal }) => {
+      const all = await fetchAllPages((cursor) => {
+        const params = { query: { include: 'environments', limit: 200, cursor } } as const;
+        return dataOf(api.GET('/v1/projects', { params, signal }));
+      });
+      return all.toSorted(
+        (a, b) => collator.compare(a.parentName ?? a.name, b.parentName ?? b.name) || byEnvironment(a, b),
+      );
+    },
+  });
+
 export const projectQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId],

@@ -85,6 +85,7 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose, ...
         {kind === 'config' && <ConfigImpact {...preview} />}
         {children}
         <UserImpact {...preview} />
+        {preview.deletedConfigs && <DeletedConfigs {...preview.deletedConfigs} />}
         {changeRequests !== undefined && (
           <p className="error">{formatCount(changeRequests, 'open change request')} cannot be published without it.</p>
         )}
@@ -167,6 +168,20 @@ const ProjectImpact = ({ configs, environments }: DeletionPreview) => (
           <EnvironmentBadge project={{ environment: environment.name }} /> {formatCount(environment.configs, 'config')}
         </li>
       ))}
+    </ul>
+  </div>
+);
+
+const DeletedConfigs = ({ count, names }: NonNullable<DeletionPreview['deletedConfigs']>) => (
+  <div>
+    <b className="error">Restoring {formatCount(count, 'deleted config')} will need another schema.</b>
+    <ul className="changes">
+      {names.map((name) => (
+        <li key={name}>
+          <UserText>{name}</UserText>
+        </li>
+      ))}
+      {names.length > 0 && count > names.length && <li>and {count - names.length} more</li>}
     </ul>
   </div>
 );

@@ -48,4 +48,27 @@ describeConsole('deleting in the console', () => {
       .waitFor();
     expect([await statusOf(`/projects/${project.id}`), await statusOf(path)]).toEqual([200, 200]);
   });
+
+  it('names a deleted config before its schema is deleted, and restores it with another schema', async () => {
+    const [schema, other] = [await world.aSchema(), await world.aSchema()];
+    const configPath = `/projects/${project.id}/configs/old`;
+    await world.aConfig(project, schema, 'old', { port: 4242 });
+    await world.asAdmin('delete', `/v1${configPath}`).expect(204);
+    await user.navigate(`/schemas/${schema.id}`);
+    await button('Delete').click();
+    await page.getByRole('dialog').getByText(`old in ${project.name}`).waitFor();
+    await inDialog('Delete').click();
+    await page.getByText(`Deleted ${schema.name}`).waitFor();
+
+    await user.navigate(configPath);
+    await page.getByText('Its schema was deleted').waitFor();
+    await button('Edit and restore').click();
+    await page.getByText('4242').waitFor();
+    await page.getByRole('combobox', { name: 'Schema' }).fill(other.name);
+    await page.getByRole('option', { name: other.name, exact: true }).click();
+    await button('Create config').click();
+    await page.getByText('Version 3 published').waitFor();
+    const { body } = await world.asAdmin('get', `/v1${configPath}`).expect(200);
+    expect(body).toMatchObject({ schemaId: other.id, content: { port: 4242 } });
+  });
 });

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import type { Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import { ChangeRequests } from '../../../support/changes/change-requests';
 import { countClicks } from '../../../support/console/console-clicks';
-import type { ConsoleUser } from '../../../support/console/console-page';
+import { ConsoleUser, field, publish } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
 import { eventually } from '../../../support/common/eventually';
 import { unique } from '../../../support/node/world';
@@ -10,12 +10,13 @@ import type { TestProject, TestSchema, World } from '../../../support/node/world
 
 describeConsole('the home page, imports and exports', () => {
   let world: World;
+  let browser: Browser;
   let user: ConsoleUser;
   let page: Page;
   let project: TestProject;
   let schema: TestSchema;
 
-  setUpConsole((setup) => ({ world, user, page } = setup));
+  setUpConsole((setup) => ({ world, browser, user, page } = setup));
   beforeEach(async () => {
     project = await world.aProject();
     schema = await world.aSchema();
@@ -89,5 +90,57 @@ describeConsole('the home page, imports and exports', () => {
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     for (const content of ['{"port":80}', '{"max":9223372036854775807,"ratio":1.0}', String.raw`"a;\r\n"`])
       expect(await read(copy)).toContain(content);
+  });
+
+  const paste = (target: Locator, text: string): Promise<unknown> =>
+    target.focus().then(() =>
+      page.evaluate(`{
+        const clipboardData = new DataTransfer();
+        clipboardData.setData('text/plain', ${JSON.stringify(text)});
+        document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+      }`),
+    );
+
+  it('reads a pasted .env file, and offers to change the types that it inferred from it', async () => {
+    await user.navigate(`/projects/${project.id}/new-config`);
+    await paste(field(page, 'Key'), 'ZIP=10115\nVER=1.9\n');
+    expect(await page.getByLabel('Format').inputValue()).toBe('env');
+    await button('Import').click();
+    await field(page, 'Key').fill('env');
+    await button('Infer a schema').click();
+    await button('Create config').click();
+    await page.getByRole('link', { name: `${project.name}.env` }).waitFor();
+    expect(await read()).toContain('{"ZIP":10115,"VER":1.9}');
+
+    await page.getByRole('tab', { name: 'JSON' }).click();
+    await paste(field(page, 'env as JSON'), 'ZIP=01067\nVER=1.10\n');
+    await page.getByText('was inferred from earlier values, and has ZIP as a number, VER as a number').waitFor();
+    await button('Allow strings in the schema').click();
+    await page.getByText('was inferred from earlier values').waitFor({ state: 'detached' });
+    await button('Import').click();
+    await publish(page);
+    expect(await read()).toContain('{"ZIP":"01067","VER":"1.10"}');
+  });
+
+  it('lets an editor who may create configs import a new one from pasted text', async () => {
+    await world
+      .asAdmin('put', `/v1/projects/${project.id}/delegation`)
+      .send({ editorsCreateConfigs: true })
+      .expect(200);
+    const editor = await ConsoleUser.with(browser, world.url);
+    try {
+      await editor.signIn(await world.aMember(project, 'editor'), `/projects/${project.id}/configs`);
+      const press = (name: string) => editor.page.getByRole('button', { name, exact: true }).click();
+      await press('More actions');
+      await editor.page.getByRole('menuitem', { name: 'Import configs' }).click();
+      await editor.page.getByLabel('Or paste').fill('pool:\n  max: 5\n');
+      await editor.page.getByLabel('Key for Pasted text').fill('db');
+      await press('Preview');
+      await press('Import');
+      await editor.page.getByText('Imported 1 config.').waitFor();
+      expect(await read()).toContain('{"pool":{"max":5}}');
+    } finally {
+      await editor.close();
+    }
   });
 });

@@ -104,6 +104,20 @@ describeConsole('shared configs in the console', () => {
     expect(await statusOfCopy()).toBe(200);
   });
 
+  it("offers the owner's Undo in a feed that lists only the copy", async () => {
+    await world.asAdmin('put', `/v1/projects/${owner.id}/shares/${key}/${consumer.id}`).expect(200);
+    const copyPath = `/v1/projects/${consumer.id}/configs/${key}`;
+    const link = { sourceProjectId: owner.id };
+    await world.asAdmin('put', `/v1/projects/${consumer.id}/links/${key}`).send(link).expect(200);
+    const change = { content: { port: 1, password: { $secret: 'password' } }, expectedVersion: 1 };
+    await world.asAdmin('put', `/v1/projects/${owner.id}/configs/${key}`).send(change).expect(200);
+    const { page, press } = await signIn(world.admin, `/projects/${consumer.id}/activity`);
+    await press(`Undo ${key}`);
+    await press('Undo');
+    await page.getByText('undone', { exact: true }).waitFor();
+    expect((await world.asAdmin('get', copyPath).expect(200)).body.content.port).toBe(9092);
+  });
+
   it('lets an admin of only the consumer link a config, and follow its rollout', async () => {
     await world.asAdmin('put', `/v1/projects/${owner.id}/shares/${key}/${consumer.id}`).expect(200);
     const admin = await world.aMember(consumer, 'admin');

@@ -3,7 +3,8 @@ import { unique } from '../../../support/node/world';
 
 /** An element that exists only if the console renders user-provided text as HTML. */
 export const injectedElement = '[data-planted]';
-export const markup = '<b data-planted>x</b>';
+/** It has no end tag, because a project name cannot contain a slash. */
+export const markup = '<b data-planted>x';
 
 export interface MarkupFixture {
   readonly projectId: string;

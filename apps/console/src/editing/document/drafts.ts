@@ -19,8 +19,8 @@ export type StoredDraftKey =
   | { readonly kind: 'schema'; readonly schemaId: string }
   | { readonly kind: 'new-schema' };
 
-/** The inputs of a create form other than its JSON text. */
-export type DraftFields = Readonly<Partial<Record<'key' | 'schemaId' | 'name' | 'description', string>>>;
+/** The inputs of a create form other than its JSON text. `origin` names content that the user did not type. */
+export type DraftFields = Readonly<Partial<Record<'key' | 'schemaId' | 'name' | 'description' | 'origin', string>>>;
 
 /** Unpublished text and the version it is based on. */
 export interface DraftContent {

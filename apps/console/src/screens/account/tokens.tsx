@@ -4,12 +4,13 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { projectQuery, projectsQuery, apiTokensQuery } from '../../api/queries';
+import { allProjectsQuery, apiTokensQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { FormDialog } from '../../ui/form-dialog';
 import { QueryView } from '../../ui/query-view';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { CopyableText } from '../../ui/copyable-text';
+import { listedNameOf } from '../../ui/environment';
 import { LoadMore } from '../../ui/load-more';
 import { RelativeTime } from '../../ui/relative-time';
 import { SearchSelect } from '../../ui/search-select';
@@ -133,8 +134,8 @@ const describeRole = (role: string | null): string | undefined =>
   ({ viewer: 'read configs', editor: 'change configs', admin: 'create, change and delete configs' })[role ?? ''];
 
 function ProjectName({ id }: { id: string }) {
-  const { data } = useQuery(projectQuery(id));
-  return data ? <UserText>{data.name}</UserText> : 'one project';
+  const project = useQuery(allProjectsQuery()).data?.find((each) => each.id === id);
+  return project ? <UserText>{listedNameOf(project)}</UserText> : 'one project';
 }
 
 const roleOptions: readonly { readonly value: ApiSchemas['RoleName'] | ''; readonly label: string }[] = [
@@ -161,7 +162,7 @@ function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: bo
   const isManage = access === manageOption.value;
   const [days, setDays] = useState('90');
   const [projectId, setProjectId] = useState<string | null>('');
-  const { data: myProjects = [] } = useInfiniteQuery(projectsQuery());
+  const { data: myProjects = [] } = useQuery(allProjectsQuery());
   const create = useChange(
     (_input: undefined, header) => {
       const level = isManage
@@ -218,9 +219,11 @@ function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: bo
       {!exclusiveScope && (
         <SearchSelect
           label="Project"
+          description="A project includes its environments."
+          limit={100}
           data={[
             { value: '', label: 'All my projects' },
-            ...myProjects.map(({ id, name: label }) => ({ value: id, label })),
+            ...myProjects.map((project) => ({ value: project.id, label: listedNameOf(project) })),
           ]}
           value={projectId}
           required

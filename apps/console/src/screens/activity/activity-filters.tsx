@@ -3,8 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { Activity } from '../../api/activity';
-import { api, dataOf } from '../../api/client';
-import { allMembersQuery, fetchAllPages } from '../../api/queries';
+import { allMembersQuery, allProjectsQuery } from '../../api/queries';
 import type { ProjectFamily } from '../../ui/project-family';
 import { FilterBar } from '../../ui/timeline/filter-bar';
 import { ConfigFilter, ProjectFilter } from '../../ui/timeline/filter-inputs';
@@ -78,14 +77,7 @@ function EnvironmentFilter({ family, ...props }: ChoiceProps & Pick<ActivityFilt
     data: allProjects = [],
     isLoading,
     isError,
-  } = useQuery({
-    queryKey: ['projects', 'environments', 'all'],
-    enabled: wasOpened && !family,
-    queryFn: ({ signal }) =>
-      fetchAllPages((cursor) =>
-        dataOf(api.GET('/v1/projects', { params: { query: { include: 'environments', limit: 200, cursor } }, signal })),
-      ),
-  });
+  } = useQuery({ ...allProjectsQuery(), enabled: wasOpened && !family });
   const names = new Set([props.value, ...(family?.accessible ?? allProjects).map(({ environment }) => environment)]);
   return (
     <Select

@@ -13,12 +13,12 @@ import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import { describeSuspectDistance } from '../../api/change-health';
 import { isActive } from '../../api/rollouts';
 import { projectPermissionsQuery } from '../../api/queries';
-import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-button';
 import { Timeline } from '../../ui/timeline/timeline';
 import { Person } from '../../ui/people';
 import { TargetSummary } from '../../ui/target-summary';
 import { UndoDialog } from '../drafts/undo-dialog';
 import { ChangeSummary, OriginLink } from './change-summary';
+import { UndoChange } from './undo-change';
 import { findRestartCandidates } from './restart-candidates';
 import { RestartLines, usePendingRestarts } from '../../editing/publishing/pending-restarts';
 import { RollbackToChangeDialog } from './rollback-to-time-dialog';
@@ -91,22 +91,7 @@ export function ActivityRows({ entries, isStale, configKey, isSingleProject, has
               </td>
               <PeopleCell change={change} />
               <td className="feed-actions">
-                {(change.isUndone || change.isPartlyUndone) && (
-                  <span className="tag">{change.isUndone ? 'undone' : 'partly undone'}</span>
-                )}
-                {change.undo && (
-                  <Button
-                    size="compact-xs"
-                    variant="default"
-                    aria-label={`Undo ${describeActivity(change)}`}
-                    onClick={() => setChangeToUndo(change)}
-                  >
-                    Undo
-                  </Button>
-                )}
-                {change.undoableSecret && change.places.some(canEdit) && (
-                  <UndoRotationButton secret={change.undoableSecret} size="compact-xs" />
-                )}
+                <UndoChange change={change} onUndo={setChangeToUndo} />
                 {change.places.some(canEdit) && !changesOnlyCopies(change) && (
                   <Button size="compact-xs" variant="subtle" color="gray" onClick={() => setRollbackTarget(change)}>
                     Roll back to here

@@ -30,11 +30,11 @@ export function ClusterScreen() {
           : `Connected to ${data.nodeId}. Leader: ${data.leaderId === data.nodeId ? 'this node' : data.leaderId}. The cluster has ${formatCount(data.members.length, 'node')}.`)
       }
     >
-      {data?.clockWarning && (
-        <Alert color="orange" mb="md">
-          {data.clockWarning}
+      {[data?.clockWarning, data?.promotionWarning].filter(Boolean).map((warning) => (
+        <Alert key={warning} color="orange" mb="md">
+          {warning}
         </Alert>
-      )}
+      ))}
       <QueryView query={clusterQuery}>
         {({ members, commitIndex, nodeId, leaderId }) => (
           <Table columns={['Node', 'Role', 'Status', 'Version']} hasActions>

@@ -1,13 +1,13 @@
 import { ActionIcon, Button, Group, Select, Skeleton } from '@mantine/core';
-import { useInfiniteQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { Navigate, useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
-import { projectsQuery } from '../../api/queries';
+import { allProjectsQuery } from '../../api/queries';
 import type { ProjectFamily } from '../../ui/project-family';
 import { useProjectFamily } from '../../ui/project-family';
-import { toNamedProject, useProjectInfos } from '../../editing/publishing/project-info';
+import { useProjectInfos } from '../../editing/publishing/project-info';
 import { DateTimeInput } from '../../ui/date-time-input';
-import { fullNameOf } from '../../ui/environment';
+import { listedNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { validateDateTimeField, fromDateTimeField, incompleteDateTime, toDateTimeField } from '../../ui/local-time';
@@ -138,25 +138,21 @@ interface ProjectSelectProps {
   readonly onChange: (projectId: string) => void;
 }
 
-/** Lists this project's environments first, then other projects. */
+/** Lists this project's environments first, then other projects and their environments. */
 function ProjectSelect({ label, family: { name: familyName, accessible }, value, onChange }: ProjectSelectProps) {
-  const { data: allProjects = [] } = useInfiniteQuery(projectsQuery());
+  const { data: allProjects = [] } = useQuery(allProjectsQuery());
   const familyOptions = accessible.map(({ id, name, environment }) => ({
     value: id,
     label: environment ?? `${name} (base)`,
   }));
-  const others = allProjects.filter(({ id }) => !accessible.some((each) => each.id === id));
-  const listedOptions = [...familyOptions, ...others.map(({ id, name }) => ({ value: id, label: name }))];
-  const isListed = listedOptions.some((each) => each.value === value);
-  const unlistedProject = useProjectInfos(isListed ? [] : [value]).get(value);
-  const otherOptions = [
-    ...(unlistedProject ? [{ value, label: fullNameOf(toNamedProject(unlistedProject)) }] : []),
-    ...others.map(({ id, name }) => ({ value: id, label: name })),
-  ];
+  const otherOptions = allProjects
+    .filter(({ id }) => !accessible.some((each) => each.id === id))
+    .map((project) => ({ value: project.id, label: listedNameOf(project) }));
   return (
     <Select
       label={label}
       searchable
+      limit={100}
       allowDeselect={false}
       nothingFoundMessage="No matching projects"
       data={[

@@ -124,6 +124,7 @@ export function ConfigEditor(props: ConfigEditorProps) {
         <>
           {!isReadOnly && isEditorTab && (
             <ImportButton
+              config={current}
               wasTemplate={current.hasTemplates && state.root && templateIn(state.root) !== undefined}
               onImport={(file) => importInto(editSession.document, file, current.schemaId)}
             />

@@ -1,11 +1,10 @@
-import { Alert, Skeleton, Button, Stack } from '@mantine/core';
+import { Alert, Skeleton, Stack } from '@mantine/core';
 import { useQuery, useInfiniteQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { lazy, Suspense, useState } from 'react';
 import { hasCode } from '../../api/problem';
-import { useAction } from '../../api/actions';
-import { configQuery, queryClient, revisionQuery, projectPermissionsQuery, revisionsQuery } from '../../api/queries';
+import { configQuery, queryClient, revisionQuery, revisionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../editing/document/edit-session';
 import type { DraftKey } from '../../editing/document/drafts';
@@ -15,16 +14,13 @@ import { holdsPlainData, PlainDataContext } from '../../ui/plain-data-context';
 import { Icon } from '../../ui/icons';
 import { ErrorAlert } from '../../ui/error-alert';
 import { ConfigEditor } from './config-editor';
-import { useRollbackDryRun } from '../../api/dry-run';
-import { DryRunWarnings } from '../../editing/publishing/dry-run-warnings';
-import { notifyRejection } from '../../editing/publishing/request-notices';
 import { Empty } from '../../ui/empty';
 import { ProjectName } from '../../ui/environment';
 import { InlineLink, TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { removalLabels } from '../../ui/removed-content';
-import { recreateConfig, buildRestoreRequest } from './publish-config';
+import { RestoreConfig } from './restore-config';
 
 const LazyGenerateSchema = lazy(() =>
   import('./generate-schema').then((loaded) => ({ default: loaded.GenerateSchema })),
@@ -116,13 +112,6 @@ function MissingConfig({ draftKey: { projectId, key }, children }: MissingConfig
     ...revisionQuery(projectId, key, entryBeforeDeletion?.version ?? 0),
     enabled: entryBeforeDeletion !== undefined && !removal,
   });
-  const { data: access } = useQuery(projectPermissionsQuery(projectId));
-  const canRestore = !removal && !deletion?.source && lastRevision && access?.permissions.includes('config.rollback');
-  const dryRun = useRollbackDryRun(canRestore ? buildRestoreRequest(lastRevision).items : []);
-  const restore = useAction({
-    mutationFn: recreateConfig,
-    onError: (error, deleted) => notifyRejection(error, () => buildRestoreRequest(deleted)),
-  });
   return (
     <>
       <Empty isPage icon="configs" title={deletion ? `${key} was deleted` : `Config ${key} not found`}>
@@ -147,14 +136,7 @@ function MissingConfig({ draftKey: { projectId, key }, children }: MissingConfig
               Create it again, or restore a version that remains with <code>cg restore</code>.
             </span>
           )}
-          {canRestore && (
-            <>
-              <DryRunWarnings dryRun={dryRun} />
-              <Button onClick={() => restore.mutate(lastRevision)} loading={restore.isPending || dryRun.isPending}>
-                Restore version {lastRevision.version}
-              </Button>
-            </>
-          )}
+          {!removal && !deletion?.source && lastRevision && <RestoreConfig revision={lastRevision} />}
           <TextLink to="/projects/$projectId/configs" params={{ projectId }}>
             All configs
           </TextLink>

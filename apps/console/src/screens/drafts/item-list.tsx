@@ -6,6 +6,7 @@ import type { ApiSchemas } from '../../api/client';
 import { effectiveChanges } from '../../editing/publishing/effective-changes';
 import { useProjectInfos } from '../../editing/publishing/project-info';
 import { byStage, environmentNameOf } from '../../ui/environment';
+import { TextLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import { RequestProject } from '../../editing/publishing/request-project';
 import { ConfigPreview, wouldBeRejected } from '../promotion/config-preview';
@@ -94,6 +95,11 @@ function Previews({ items, isSelected, onSelect }: ItemListProps) {
             isLocked={wouldBeRejected(item)}
             onSelect={onSelect && ((shouldSelect) => onSelect([item], shouldSelect))}
           />
+          {item.operation === 'create' && wouldBeRejected(item) && (
+            <TextLink to="/projects/$projectId/configs/$key" params={{ projectId: item.projectId, key: item.key }}>
+              Edit and restore it separately
+            </TextLink>
+          )}
         </Stack>
       ))}
       {visibleCount < items.length && (

@@ -22,6 +22,12 @@ export function impliedFormat(fileName: string): ImportFormat | undefined {
   return format === 'yml' ? 'yaml' : format === 'jsonc' ? 'json' : format;
 }
 
+/** A text config keeps its extension, which selects its syntax highlighting. */
+export function suggestKey(fileName: string): string {
+  const name = fileName.replace(/(?<=.)\.(?:jsonc?|ya?ml|toml|env|properties)$/i, '');
+  return name.replace(/[^\w.-]+/g, '-').replace(/^[._-]+|-+$/g, '');
+}
+
 export async function readChosenFile({ file, format }: { file: File; format: ImportFormat }): Promise<ImportedFile> {
   if (file.size > maxFileMiB * 1024 ** 2) throw new Error(`${file.name} is larger than ${maxFileMiB} MiB.`);
   // Loaded lazily, because the parsers are large.

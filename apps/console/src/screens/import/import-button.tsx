@@ -1,9 +1,11 @@
-import { Button, Checkbox, Input, NativeSelect, Text } from '@mantine/core';
-import { useInputState, useDisclosure } from '@mantine/hooks';
+import { Button, Checkbox, Input, NativeSelect, Text, Textarea } from '@mantine/core';
+import { useInputState, useWindowEvent } from '@mantine/hooks';
+import { skipToken, useQuery } from '@tanstack/react-query';
 import type { ComponentProps } from 'react';
 import { hasTemplateConstructs } from '@config-guardian/values';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { checkAgainstSchema } from '../../api/content-check';
+import { snapshot } from '../../api/freshness';
 import { useAction } from '../../api/actions';
 import type { EditedDocument } from '../../editing/document/edited-document';
 import { pretty } from '../../json/json-tree';
@@ -12,6 +14,8 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { FormDialog } from '../../ui/form-dialog';
 import { formatOptions, impliedFormat, readChosenFile } from './file-formats';
 import { FileWarnings } from './file-warnings';
+import { InferredTypes } from './inferred-types';
+import { isOtherThanJson, suggestFormat, toPastedFile } from './pasted-text';
 
 /** Replaces a document with a file's content, as one undo step. */
 export async function importInto(document: EditedDocument, file: ImportedFile, schemaId: string): Promise<void> {
@@ -21,14 +25,30 @@ export async function importInto(document: EditedDocument, file: ImportedFile, s
   document.replace(pretty(await typeValues(file.json, checkAgainstSchema(schemaId), current)));
 }
 
-export function ImportButton(props: Omit<ComponentProps<typeof ImportDialog>, 'onClose'>) {
-  const [isOpen, dialog] = useDisclosure();
+/** Inputs of values and of text configs take pasted text as it is. */
+const keepsPastedText = (target: Element): boolean =>
+  target.closest('[role="dialog"]') !== null ||
+  (target.closest('input, textarea, .cm-editor') !== null && target.closest('.json-editor, .key-input') === null);
+
+/** Opens the dialog on a click, and when the user pastes a config that is not JSON. */
+export function ImportButton(props: Omit<ComponentProps<typeof ImportDialog>, 'initialText' | 'onClose'>) {
+  const [initialText, setInitialText] = useState<string>();
+  const openWithPastedText = (event: ClipboardEvent): void => {
+    const text = event.clipboardData?.getData('text/plain') ?? '';
+    if (keepsPastedText(event.target as Element) || !isOtherThanJson(text)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    setInitialText(text);
+  };
+  useWindowEvent('paste', openWithPastedText, true);
   return (
     <>
-      <Button variant="default" onClick={dialog.open}>
+      <Button variant="default" onClick={() => setInitialText('')}>
         Import file
       </Button>
-      {isOpen && <ImportDialog {...props} onClose={dialog.close} />}
+      {initialText !== undefined && (
+        <ImportDialog {...props} initialText={initialText} onClose={() => setInitialText(undefined)} />
+      )}
     </>
   );
 }
@@ -36,17 +56,26 @@ export function ImportButton(props: Omit<ComponentProps<typeof ImportDialog>, 'o
 interface ImportDialogProps {
   /** Whether the content that the file replaces is a template. */
   readonly wasTemplate?: boolean;
+  /** The config that the file is for, if it exists. */
+  readonly config?: { readonly key: string; readonly schemaId: string };
+  readonly initialText: string;
   readonly onImport: (file: ImportedFile) => Promise<void> | void;
   readonly onClose: () => void;
 }
 
-/** Reads a file in the format that its name implies, or in one that the user chooses. It never guesses. */
-function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportDialogProps) {
-  const [file, setFile] = useState<File>();
-  const [format, setFormat] = useState<ImportFormat>();
+/** Reads a file or pasted text in the format that its name or syntax implies, or in one that the user chooses. */
+function ImportDialog({ wasTemplate = false, config, initialText, onImport, onClose }: ImportDialogProps) {
+  const [upload, setUpload] = useState<File>();
+  const [text, setText] = useInputState(initialText);
+  const [chosenFormat, setFormat] = useState<ImportFormat>();
+  const file = upload ?? (text ? toPastedFile(text) : undefined);
+  const format = chosenFormat ?? (upload ? impliedFormat(upload.name) : suggestFormat(text));
   const [isTemplate, setIsTemplate] = useInputState(wasTemplate);
-  const { mutate: startReading, reset, data: imported, error } = useAction({ mutationFn: readChosenFile });
-  useEffect(() => (file && format ? startReading({ file, format }) : reset()), [file, format, startReading, reset]);
+  const { data: imported, error } = useQuery({
+    queryKey: ['imported file', upload ? [upload.name, upload.size, upload.lastModified] : text, format],
+    queryFn: file && format ? () => readChosenFile({ file, format }) : skipToken,
+    ...snapshot,
+  });
   const submit = useAction({
     mutationFn: async (content: ImportedFile) => {
       // The server would store a new template without placeholders as an object.
@@ -72,16 +101,26 @@ function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportDialogPr
           type="file"
           className="file-input"
           onChange={({ currentTarget }) => {
-            const chosen = currentTarget.files?.[0];
-            setFile(chosen);
-            setFormat(chosen && impliedFormat(chosen.name));
+            setUpload(currentTarget.files?.[0]);
+            setFormat(undefined);
           }}
         />
       </Input.Wrapper>
+      {!upload && (
+        <Textarea
+          label="Or paste its content"
+          rows={6}
+          classNames={{ input: 'code' }}
+          value={text}
+          onChange={setText}
+        />
+      )}
       {file && (
         <NativeSelect
           label="Format"
-          description={format === undefined && 'The name of this file does not imply a format.'}
+          description={
+            format === undefined && `The ${upload ? 'name of this file' : 'text'} does not imply one format.`
+          }
           data={formatOptions}
           value={format ?? ''}
           onChange={({ currentTarget }) => setFormat(currentTarget.value as ImportFormat)}
@@ -97,6 +136,7 @@ function ImportDialog({ wasTemplate = false, onImport, onClose }: ImportDialogPr
       )}
       {error && <ErrorAlert error={error} />}
       <FileWarnings warnings={imported?.warnings ?? []} />
+      {imported && config && <InferredTypes file={imported} config={config} />}
     </FormDialog>
   );
 }

@@ -1,4 +1,4 @@
-import { Checkbox, CloseButton, NativeSelect, TextInput } from '@mantine/core';
+import { Checkbox, CloseButton, NativeSelect, Textarea, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useState } from 'react';
 import { type ProjectFamily, useProjectFamily } from '../../ui/project-family';
@@ -10,6 +10,8 @@ import { EnvironmentSelect } from './environment-select';
 import { formatOptions } from './file-formats';
 import { planImport } from './import-plan';
 import { ImportPreview } from './import-preview';
+import { InferredTypes } from './inferred-types';
+import { suggestFormat, toPastedFile } from './pasted-text';
 import { inspectFile, toProjectFile } from './project-file';
 import type { ChosenFile } from './project-file';
 import type { ImportFormat } from './read-file';
@@ -19,12 +21,16 @@ import './import.css';
 export function ImportConfigsDialog({ projectId, onClose }: { projectId: string; onClose: () => void }) {
   const [targetId, setTargetId] = useState(projectId);
   const [files, setFiles] = useState<readonly ChosenFile[]>([]);
+  const [text, setText] = useInputState('');
+  const [choices, setChoices] = useState<Partial<ChosenFile>>({});
+  const pasted = { file: toPastedFile(text), key: '', format: suggestFormat(text), isExport: false, ...choices };
+  const allFiles = text ? [...files, pasted] : files;
   const [replaces, setReplaces] = useInputState(true);
   const family = useProjectFamily(projectId);
   const preview = useAction({
     mutationFn: async (targetFamily: ProjectFamily) =>
       planImport({
-        ...(await toProjectFile(files, targetId, targetFamily)),
+        ...(await toProjectFile(allFiles, targetId, targetFamily)),
         projectId: targetId,
         onConflict: replaces ? 'replace' : 'skip',
       }),
@@ -43,11 +49,16 @@ export function ImportConfigsDialog({ projectId, onClose }: { projectId: string;
   return (
     <Dialog onClose={onClose} title="Import configs" size="lg">
       {preview.data ? (
-        <ImportPreview plan={preview.data} onBack={preview.reset} onClose={onClose} />
+        <>
+          {preview.data.typedFiles?.map((each) => (
+            <InferredTypes key={each.config.key} {...each} onChanged={() => family && preview.mutate(family)} />
+          ))}
+          <ImportPreview plan={preview.data} onBack={preview.reset} onClose={onClose} />
+        </>
       ) : (
         <DialogForm
           submitLabel="Preview"
-          canSubmit={files.length > 0 && !add.isPending && family !== undefined}
+          canSubmit={allFiles.length > 0 && !add.isPending && family !== undefined}
           mutation={preview}
           onSubmit={() => family && preview.mutate(family)}
         >
@@ -69,10 +80,27 @@ export function ImportConfigsDialog({ projectId, onClose }: { projectId: string;
             <FileRow
               key={chosen.file.name}
               chosen={chosen}
-              onChange={(next) => setFiles(files.with(index, next))}
+              onChange={(next) => setFiles(files.with(index, { ...chosen, ...next }))}
               onRemove={() => setFiles(files.toSpliced(index, 1))}
             />
           ))}
+          <Textarea
+            label="Or paste the content of one file"
+            rows={4}
+            classNames={{ input: 'code' }}
+            value={text}
+            onChange={setText}
+          />
+          {text && (
+            <FileRow
+              chosen={pasted}
+              onChange={(next) => setChoices({ ...choices, ...next })}
+              onRemove={() => {
+                setText('');
+                setChoices({});
+              }}
+            />
+          )}
           <Checkbox label="Replace configs that already exist" checked={replaces} onChange={setReplaces} />
         </DialogForm>
       )}
@@ -82,7 +110,7 @@ export function ImportConfigsDialog({ projectId, onClose }: { projectId: string;
 
 interface FileRowProps {
   readonly chosen: ChosenFile;
-  readonly onChange: (chosen: ChosenFile) => void;
+  readonly onChange: (choices: Partial<ChosenFile>) => void;
   readonly onRemove: () => void;
 }
 
@@ -102,16 +130,15 @@ function FileRow({ chosen, onChange, onRemove }: FileRowProps) {
             aria-label={`Key for ${name}`}
             leftSection={<span className="hint">Key</span>}
             leftSectionWidth={40}
-            required
             value={chosen.key}
-            onChange={({ currentTarget }) => onChange({ ...chosen, key: currentTarget.value.trim() })}
+            onChange={({ currentTarget }) => onChange({ key: currentTarget.value.trim() })}
           />
           <NativeSelect
             size="xs"
             aria-label={`Format of ${name}`}
             data={formatOptions}
             value={chosen.format ?? ''}
-            onChange={({ currentTarget }) => onChange({ ...chosen, format: currentTarget.value as ImportFormat })}
+            onChange={({ currentTarget }) => onChange({ format: currentTarget.value as ImportFormat })}
           />
         </>
       )}

@@ -1,4 +1,5 @@
 import type { ContentError } from '../../api/content-check';
+import { isOtherThanJson, suggestFormat } from './pasted-text';
 import type { ImportFormat } from './read-file';
 import { inferSchemaOf, readFile, typeValues } from './read-file';
 
@@ -30,6 +31,32 @@ describe('reading an imported file', () => {
   ])('rejects invalid %s, naming the file and the cause', (format, text, message) =>
     expect(() => read(format, text)).toThrow(message),
   );
+});
+
+describe('pasted text', () => {
+  it.each<[string, ImportFormat | undefined]>([
+    ['# shop\r\n  port: 80\r\n  url: http://a?b=c', 'yaml'],
+    ['---\n- a\n', 'yaml'],
+    ['\n// shop\n{"port": 80}', 'json'],
+    ['[\n1]', 'json'],
+    ['name = "shop"\n[db]\nport = 80', 'toml'],
+    ['export port=80\nMOTD="a\nb" # c', 'env'],
+    ['! shop\ndb.hosts[0] = a, b\nport=80', 'properties'],
+    ['dir=C:\\tmp', undefined],
+    ['port=80 \nhost=db', undefined],
+    ['db.port=80\nname="shop"', undefined],
+    ['port=80 # HTTP', undefined],
+    ['port=80\nThanks, Ada', undefined],
+    ['server {\n  listen 80;\n}', undefined],
+  ])('%j implies the format %s', (text, format) => expect(suggestFormat(text)).toBe(format));
+
+  it.each([
+    ['port: 80\nhost: db', true],
+    ['# shop\nport=80\nname="shop"', true],
+    ['"port": 80,\n"host": "db"', false],
+    ['{\n"port": 80}', false],
+    ['host=db\n', false],
+  ])('%j is taken from the JSON editor: %s', (text, isTaken) => expect(isOtherThanJson(text)).toBe(isTaken));
 });
 
 describe('typing the values of a .env or .properties file', () => {

@@ -2,7 +2,8 @@
 import { mockApi, renderPage } from '../../../test/render-page';
 import { queryClient } from '../../api/queries';
 import type { Project, ProjectFamily } from '../../ui/project-family';
-import { inspectFile, suggestKey, toProjectFile } from './project-file';
+import { suggestKey } from './file-formats';
+import { inspectFile, toProjectFile } from './project-file';
 
 const base = { id: 'shop', parentId: null } as Project;
 const family: ProjectFamily = {
@@ -56,6 +57,7 @@ describe('the files of an import', () => {
         items: [{ id: 'unowned', name: 'shop.web', projectId: null }],
         nextCursor: null,
       },
+      'GET /v1/auth/me': { isAdmin: true },
       'GET /v1/schemas/unowned': { name: 'shop.web' },
     });
     queryClient.clear();

@@ -1,13 +1,15 @@
 // Converts the chosen files to one file in the export format, which the server validates and imports as a whole.
-import { chooseSchemaName, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
+import { anyJsonSchemaId, chooseSchemaName, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
 import { checkAgainstSchema } from '../../api/content-check';
+import { delegationQuery } from '../../api/delegation';
 import { findConfig } from '../../api/find-config';
-import { queryClient, schemaQuery } from '../../api/queries';
+import { currentUserQuery, queryClient, schemaQuery } from '../../api/queries';
 import { searchSchemas } from '../../api/search-schemas';
 import { JsonText, writeJson } from '../../json/json-text';
 import { parseTextValue } from '../../json/text-values';
 import type { ProjectFamily } from '../../ui/project-family';
-import { impliedFormat, readChosenFile } from './file-formats';
+import { impliedFormat, readChosenFile, suggestKey } from './file-formats';
+import type { TypedFile } from './inferred-types';
 import type { ImportedFile, ImportFormat } from './read-file';
 
 export interface ChosenFile {
@@ -21,12 +23,8 @@ export interface ChosenFile {
 export interface ProjectFile {
   readonly json: string;
   readonly warnings: readonly string[];
-}
-
-/** A text config keeps its extension, which selects its syntax highlighting. */
-export function suggestKey(fileName: string): string {
-  const name = fileName.replace(/(?<=.)\.(?:jsonc?|ya?ml|toml|env|properties)$/i, '');
-  return name.replace(/[^\w.-]+/g, '-').replace(/^[._-]+|-+$/g, '');
+  /** The files whose values get their types from an existing schema. */
+  readonly typedFiles?: readonly TypedFile[];
 }
 
 export async function inspectFile(file: File): Promise<ChosenFile> {
@@ -34,11 +32,13 @@ export async function inspectFile(file: File): Promise<ChosenFile> {
   // An unreadable file is reported by the preview, because the user may still choose another format.
   const content =
     format === 'json' || format === 'yaml' ? await readChosenFile({ file, format }).catch(() => undefined) : undefined;
-  const root = parseStored(content?.json ?? 'null');
-  // Any numeric `format` counts, so that the server rejects a newer or damaged export instead of storing it as one config.
-  const isExport =
-    isJsonObject(root) && /^"?\d/.test(jsonText(root['format'] ?? null)) && isJsonObject(root['configs'] ?? null);
-  return { file, key: suggestKey(file.name), format, isExport };
+  return { file, key: suggestKey(file.name), format, isExport: content !== undefined && isExportFile(content) };
+}
+
+/** Any numeric `format` counts, so that the server rejects a newer or damaged export instead of storing it as one config. */
+function isExportFile({ json }: ImportedFile): boolean {
+  const root = parseStored(json);
+  return isJsonObject(root) && /^"?\d/.test(jsonText(root['format'] ?? null)) && isJsonObject(root['configs'] ?? null);
 }
 
 export const findSchemaId = async (name: string): Promise<string | undefined> =>
@@ -49,7 +49,7 @@ export const mentionsTemplate = (json: string): boolean => json.includes('{"$tem
 async function chooseDefaultSchema({ name, current, accessible }: ProjectFamily, key: string) {
   const preferredName = `${name}.${key}`;
   const schemas = await searchSchemas(preferredName);
-  // A system administrator's import creates schemas without an owner, which the environments must still share.
+  // Up to 0.9, a system administrator's import created schemas without an owner, which the environments must still share.
   const siblings = schemas.length === 0 ? [] : await Promise.all(accessible.map(({ id }) => findConfig(id, key)));
   const baseProjectId = current.parentId ?? current.id;
   return chooseSchemaName(
@@ -57,6 +57,14 @@ async function chooseDefaultSchema({ name, current, accessible }: ProjectFamily,
     schemas,
     ({ id, projectId }) => projectId === baseProjectId || siblings.some((config) => config?.schemaId === id),
   );
+}
+
+/** Where editors may create configs, a user who cannot create schemas has the built-in one, as under Create config. */
+async function needsBuiltInSchema(projectId: string, { current }: ProjectFamily): Promise<boolean> {
+  const { isAdmin, roles } = await queryClient.fetchQuery(currentUserQuery());
+  const baseProjectId = current.parentId ?? current.id;
+  if (isAdmin || roles.some((each) => each.projectId === baseProjectId && each.role === 'admin')) return false;
+  return (await queryClient.fetchQuery(delegationQuery(projectId))).editorsCreateConfigs;
 }
 
 /** An existing config keeps its schema. A new one uses the schema PROJECT.KEY, which is inferred if it is missing. */
@@ -69,13 +77,13 @@ async function toEntry(file: ImportedFile, projectId: string, key: string, famil
   let schemaId = current?.schemaId;
   if (schemaId === undefined) {
     const schema = await chooseDefaultSchema(family, key);
-    if (schema.existingId === undefined)
+    if (schema.existingId === undefined && !(await needsBuiltInSchema(projectId, family)))
       return { entry: entryOf(schema.name, inferValuesOf(file)), newSchema: new JsonText(inferSchemaOf(file)) };
-    schemaId = schema.existingId;
+    schemaId = schema.existingId ?? anyJsonSchemaId;
   }
   const { name } = await queryClient.fetchQuery(schemaQuery(schemaId));
   if (file.isUntyped)
-    return { entry: entryOf(name, await typeValues(file.json, checkAgainstSchema(schemaId), currentJson)) };
+    return { entry: entryOf(name, await typeValues(file.json, checkAgainstSchema(schemaId), currentJson)), schemaId };
   // As plain text, the placeholders of a template would reach services unresolved.
   const staysTemplate = file.json.startsWith('"') && parseTextValue(currentJson)?.isTemplate;
   return { entry: entryOf(name, staysTemplate ? `{"$template":${file.json}}` : file.json) };
@@ -89,19 +97,25 @@ export async function toProjectFile(
   const schemas = new Map<string, JsonText>();
   const configs = new Map<string, object>();
   const warnings: string[] = [];
-  for (const { file, key, format, isExport } of files) {
+  const typedFiles: TypedFile[] = [];
+  for (const { file, key, format } of files) {
     if (format === undefined) throw new Error(`Select the format of ${file.name}.`);
-    if (isExport && files.length > 1) throw new Error(`${file.name} is an export file. Import it separately.`);
-    if (configs.has(key)) throw new Error(`Several files have the key ${key}. Give ${file.name} another key.`);
     const content = await readChosenFile({ file, format });
-    if (isExport) return content;
-    const { entry, newSchema } = await toEntry(content, projectId, key, family);
+    if (isExportFile(content)) {
+      if (files.length > 1) throw new Error(`${file.name} is an export file. Import it separately.`);
+      return content;
+    }
+    if (!key) throw new Error(`Enter a key for ${file.name}.`);
+    if (configs.has(key)) throw new Error(`Several files have the key ${key}. Give ${file.name} another key.`);
+    const { entry, newSchema, schemaId } = await toEntry(content, projectId, key, family);
     configs.set(key, entry);
     if (newSchema) schemas.set(entry.schema, newSchema);
+    if (schemaId) typedFiles.push({ file: content, config: { key, schemaId } });
     warnings.push(...content.warnings);
   }
   return {
     json: writeJson({ format: 1, schemas: Object.fromEntries(schemas), configs: Object.fromEntries(configs) }),
     warnings,
+    typedFiles,
   };
 }

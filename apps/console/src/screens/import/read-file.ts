@@ -7,7 +7,7 @@ import {
   UnrepresentableJson,
   inferSchema,
 } from '@config-guardian/values';
-import type { FormatName, JsonValue } from '@config-guardian/values';
+import type { FormatName, JsonObject, JsonValue } from '@config-guardian/values';
 import {
   decodeDocument,
   decodeProperties,
@@ -33,6 +33,8 @@ export interface ImportedFile {
   readonly json: string;
   /** True for a .env or .properties file, in which every value is a string. */
   readonly isUntyped: boolean;
+  /** The fields of such a file that only a string keeps as written, such as `ZIP=01067`. */
+  readonly stringFields: readonly string[];
   readonly warnings: readonly string[];
 }
 
@@ -45,10 +47,13 @@ const located = (name: string, message: string, line?: number): string =>
 export function readFile(name: string, bytes: Uint8Array, format: ImportFormat): ImportedFile {
   try {
     const { value, warnings = [] } = readers[format](bytes);
+    const isUntyped = format.startsWith('env') || format === 'properties';
+    const guessed = isUntyped ? Object.entries(guessTypes(value) as JsonObject) : [];
     return {
       name,
       json: jsonText(value),
-      isUntyped: format.startsWith('env') || format === 'properties',
+      isUntyped,
+      stringFields: guessed.flatMap(([field, each]) => (typeof each === 'string' ? field : [])),
       warnings: warnings.map(({ line, message }) => located(name, message, line)),
     };
   } catch (error) {

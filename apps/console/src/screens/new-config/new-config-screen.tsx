@@ -1,4 +1,3 @@
-import { formatOfFileName } from '@config-guardian/values';
 import { Stack, Text, TextInput } from '@mantine/core';
 import { useNavigate, useParams } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
@@ -11,8 +10,12 @@ import { useDryRun } from '../../api/dry-run';
 import { useSubject } from '../../api/subject';
 import { EditSession } from '../../editing/document/edit-session';
 import type { EditedDocument } from '../../editing/document/edited-document';
+import { JsonEditor } from '../../editing/document/json-editor';
 import { RestoredDraft } from '../../editing/document/restored-draft';
+import { suggestKey } from '../import/file-formats';
 import { ImportButton, importInto } from '../import/import-button';
+import { InferredTypes } from '../import/inferred-types';
+import { pastedName } from '../import/pasted-text';
 import type { ImportedFile } from '../import/read-file';
 import { JsonText } from '../../json/json-text';
 import { OfferSecrets } from '../../editing/secret-inputs/offer-secrets';
@@ -34,11 +37,7 @@ import { SchemaGenerator } from './schema-generator';
 import { SchemaChoice } from './schema-choice';
 import { SaveSchema } from './save-schema';
 
-/** A text keeps its ending, which selects the highlighting. Other files are named without it, as in a folder. */
-const suggestKey = (fileName: string): string =>
-  ((formatOfFileName(fileName) ?? 'text') === 'text' ? fileName : fileName.replace(/\.[^.]*$/, ''))
-    .replace(/[^\w.-]+/g, '-')
-    .replace(/^[._-]+/, '');
+const noDiagnostics = [] as const;
 
 const hasInvalidCharacter = (key: string): boolean => /[^\w.-]/.test(key);
 
@@ -102,6 +101,16 @@ function NewConfigForm({ projectId }: { readonly projectId: string }) {
             Without a schema, you can enter the values first and generate a schema from them.
           </Text>
         )}
+        {!schemaId && !importedFile && editSession.changes()?.length !== 0 && (
+          <JsonEditor document={editSession.document} label="Content as JSON" diagnostics={noDiagnostics} />
+        )}
+        {schemaId && importedFile && (
+          <InferredTypes
+            file={importedFile}
+            config={{ key, schemaId }}
+            onChanged={() => form.importFile(importedFile)}
+          />
+        )}
         {schemaId && (
           <div ref={contentRef}>
             <SecretsProvider projectId={projectId}>
@@ -145,7 +154,7 @@ function useNewConfig(projectId: string) {
   };
   const importFile = (file: ImportedFile): void => {
     setImported({ file });
-    if (!key) editSession.setFields({ key: suggestKey(file.name) });
+    if (!key && file.name !== pastedName) editSession.setFields({ key: suggestKey(file.name) });
   };
   return {
     projectId,
@@ -191,6 +200,7 @@ function useImportedFile(document: EditedDocument, schemaId: string) {
 
 const KeyInput = ({ value, onChange }: { readonly value: string; readonly onChange: (key: string) => void }) => (
   <TextInput
+    className="key-input"
     label="Key"
     description="The name that services use to read the config, e.g. checkout.limits. Letters, digits, dots, dashes and underscores only."
     required

@@ -48,7 +48,7 @@ export function DeleteSchema({ schema }: { schema: ApiSchemas['SchemaDto'] }) {
           onConfirm={() => remove.mutate(undefined)}
           onClose={dialog.close}
         >
-          <p>No configs or other schemas use it.</p>
+          <p>No existing configs or other schemas use it.</p>
           <ChangedElsewhere pin={pin}>
             <LatestVersion {...schema} />
           </ChangedElsewhere>

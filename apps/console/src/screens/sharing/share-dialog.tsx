@@ -2,9 +2,8 @@ import { Button, Checkbox, Stack, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { api, dataOf } from '../../api/client';
 import { useAction } from '../../api/actions';
-import { configQuery, currentUserQuery, fetchAllPages, queryClient } from '../../api/queries';
+import { configQuery, currentUserQuery, allProjectsQuery, queryClient } from '../../api/queries';
 import { listedNameOf } from '../../ui/environment';
 import { ErrorAlert } from '../../ui/error-alert';
 import { FormDialog } from '../../ui/form-dialog';
@@ -26,15 +25,7 @@ interface ShareDialogProps {
 /** All projects that the user can see, and the environments of the owner whose config they can share. */
 function useProjects(projectId: string, key: string) {
   const { data: user } = useQuery(currentUserQuery());
-  const query = useQuery({
-    queryKey: ['projects', 'with-environments'],
-    staleTime: 0,
-    queryFn: ({ signal }) =>
-      fetchAllPages((cursor) => {
-        const params = { query: { include: 'environments', limit: 200, cursor } } as const;
-        return dataOf(api.GET('/v1/projects', { params, signal }));
-      }),
-  });
+  const query = useQuery({ ...allProjectsQuery(), staleTime: 0 });
   const projects = query.data ?? [];
   const isAdminOf = ({ myRole }: Project): boolean => user?.isAdmin === true || myRole === 'admin';
   const ownerBaseId = baseIdOf(projects.find(({ id }) => id === projectId) ?? { id: projectId, parentId: null });
