@@ -45,7 +45,7 @@ describeConsole('text configs in the console', () => {
     await user.open(`/projects/${project.id}/new-config`);
     await button('Import file').click();
     await chooseFile('logo.conf', Buffer.from([0x89, 0x50, 0, 1]));
-    await page.getByText(/logo\.conf: .*Base64/).waitFor();
+    await page.getByText(/logo\.conf, line 1: .*Base64/).waitFor();
     await chooseFile('nginx.conf', nginxConf);
     await button('Import').click();
     await button('Infer a schema').click();

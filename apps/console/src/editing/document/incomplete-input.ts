@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useId } from 'react';
 import type { Subject } from '../../api/subject';
-import { notifyWarning } from '../../ui/notices';
+import { notifyError } from '../../ui/notices';
 import type { IncompleteInputs } from './edited-document';
 
 /** Registers an input while its text is incomplete, and tells the user if the input disappears with that text. */
@@ -12,7 +12,7 @@ export function useTrackedInput(inputs: Subject<IncompleteInputs>, name: string,
     return () => inputs.set(new Map([...inputs.get()].filter(([other]) => other !== id)));
   }, [inputs, id, name, isIncomplete]);
   const onUnmount = useEffectEvent(() => {
-    if (isIncomplete) notifyWarning(`The incomplete input in ${name} was discarded. Check its value.`);
+    if (isIncomplete) notifyError(`The incomplete input in ${name} was discarded. Check its value.`);
   });
   useEffect(() => () => onUnmount(), []);
 }

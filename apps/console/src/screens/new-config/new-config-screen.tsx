@@ -133,7 +133,7 @@ function NewConfigForm({ projectId }: { readonly projectId: string }) {
 
 type NewConfig = ReturnType<typeof useNewConfig>;
 
-const notValidated: Validity = { disabledReason: undefined, isValidated: false };
+const withoutEditor: Validity = { disabledReason: 'The schema has not loaded yet', isValidated: true };
 
 /** The key, the schema and the content are one draft. The content stays when the schema changes. */
 function useNewConfig(projectId: string) {
@@ -142,9 +142,9 @@ function useNewConfig(projectId: string) {
   );
   useEffect(() => editSession.autosave(), [editSession]);
   const { key = '', schemaId = '' } = useSubject(editSession.fields);
-  const [validity, setValidity] = useState(notValidated);
+  const [validity, setValidity] = useState(withoutEditor);
   const setSchemaId = (id: string | null): void => {
-    if (id !== schemaId) setValidity(notValidated);
+    if (id !== schemaId) setValidity(withoutEditor);
     editSession.setFields({ schemaId: id ?? '' });
   };
   const { importedFile, isImporting, setImported } = useImportedFile(editSession.document, schemaId);
