@@ -1,6 +1,7 @@
 import type { QueryKey } from '@tanstack/react-query';
 import { replaceEqualDeep } from '@tanstack/react-query';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
+import { useAction } from '../api/actions';
 import { queryClient } from '../api/queries';
 
 // Any query's data can change under an open form. A form therefore pins what the user has started from, shows
@@ -82,6 +83,21 @@ export function usePinnedFields<Values extends object>(current: Values): PinnedF
     repin: () => setFields(fields.map((field) => ({ ...field, pinned: current[field.name] }))),
     takeLatest: () => setFields(fields.filter((field) => !hasConflict(field))),
   };
+}
+
+/**
+ * Refetches a form's record, and then submits unless the form is outdated. The server cannot check a record without a
+ * version, and the last poll can be seconds old.
+ */
+export function useSubmitIfCurrent({ isOutdated }: Pin, queryKey: QueryKey, submit: () => void) {
+  const check = useAction({ mutationFn: () => queryClient.refetchQueries({ queryKey, type: 'active' }) });
+  useEffect(() => {
+    if (!check.isSuccess) return;
+    check.reset();
+    if (!isOutdated) submit();
+    // oxlint-disable-next-line react/exhaustive-deps -- The refetch triggers the submit, not a new callback.
+  }, [check.isSuccess]);
+  return { submit: () => check.mutate(), isChecking: !check.isIdle };
 }
 
 /** Limits a body to the fields that the user has edited, for a form that converts its values before it sends them. */

@@ -19,7 +19,7 @@ import { UserText } from '../../ui/user-text';
 import { Form } from '../../ui/form';
 import { queryClient } from '../../api/queries';
 import { ChangedElsewhere } from '../../ui/changed-elsewhere';
-import { usePinnedFields } from '../../ui/use-pinned';
+import { usePinnedFields, useSubmitIfCurrent } from '../../ui/use-pinned';
 
 type Policy = ApiSchemas['RetentionDto'];
 
@@ -77,10 +77,10 @@ function RetentionForm({ projectId, current }: { readonly projectId: string; rea
     { invalidates: [['project']], successMessage: () => 'Retention updated.', showsErrorsInline: true },
   );
   const isUnchanged = policy.versions === current.versions && policy.days === current.days && !includesEnvironments;
-  const submit = (): void => {
+  const { submit, isChecking } = useSubmitIfCurrent(form, retentionQuery(projectId).queryKey, () => {
     if (isOn) dialog.open();
     else save.mutate(policy);
-  };
+  });
   if (isConfirming && form.isOutdated) dialog.close();
   return (
     <Form onSubmit={submit}>
@@ -135,7 +135,7 @@ function RetentionForm({ projectId, current }: { readonly projectId: string; rea
         <Group>
           <ChangeButton
             type="submit"
-            loading={save.isPending}
+            loading={isChecking || save.isPending}
             disabled={form.isOutdated}
             disabledReason={isUnchanged ? 'Nothing to update' : undefined}
           >

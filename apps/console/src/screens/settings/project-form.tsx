@@ -8,7 +8,7 @@ import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
 import { ChangedElsewhere } from '../../ui/changed-elsewhere';
-import { usePinnedFields } from '../../ui/use-pinned';
+import { usePinnedFields, useSubmitIfCurrent } from '../../ui/use-pinned';
 import { FactList } from '../../shell/settings-review';
 
 type Edits = ApiSchemas['UpdateProjectDto'];
@@ -34,9 +34,10 @@ export function ProjectForm({ project, onSaved }: { project: Project; onSaved?: 
       showsErrorsInline: true,
     },
   );
+  const { submit, isChecking } = useSubmitIfCurrent(form, ['project'], () => save.mutate(form.edits));
   const { name, description } = form.values;
   return (
-    <Form onSubmit={() => save.mutate(form.edits)}>
+    <Form onSubmit={submit}>
       <Stack maw="36rem">
         <TextInput
           label="Name"
@@ -57,7 +58,11 @@ export function ProjectForm({ project, onSaved }: { project: Project; onSaved?: 
         </ChangedElsewhere>
         {save.error && <ErrorAlert error={save.error} />}
         <Group>
-          <ChangeButton type="submit" loading={save.isPending} disabled={!form.isEdited || form.isOutdated}>
+          <ChangeButton
+            type="submit"
+            loading={isChecking || save.isPending}
+            disabled={!form.isEdited || form.isOutdated}
+          >
             Save
           </ChangeButton>
         </Group>

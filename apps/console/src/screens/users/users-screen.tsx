@@ -28,7 +28,7 @@ import { UserText } from '../../ui/user-text';
 import { RevokeTokensCheckbox } from '../account/revoke-tokens-checkbox';
 import { PendingRequests } from './pending-requests';
 import { ChangedElsewhere } from '../../ui/changed-elsewhere';
-import { usePinnedFields } from '../../ui/use-pinned';
+import { usePinnedFields, useSubmitIfCurrent } from '../../ui/use-pinned';
 
 const toRestorableUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'email'>): Restorable => ({
   id,
@@ -255,13 +255,14 @@ function EditUser({ user, onClose }: EditUserProps) {
       showsErrorsInline: true,
     },
   );
+  const { submit, isChecking } = useSubmitIfCurrent(form, ['users'], () => updateUser.mutate(undefined));
   return (
     <FormDialog
       title={`Edit ${email}`}
       submitLabel={body.isAdmin ? 'Make system administrator' : 'Save'}
       canSubmit={Object.keys(body).length > 0 && !form.isOutdated}
-      mutation={updateUser}
-      onSubmit={() => updateUser.mutate(undefined)}
+      mutation={{ isPending: isChecking || updateUser.isPending, error: updateUser.error }}
+      onSubmit={submit}
       onClose={onClose}
     >
       <TextInput

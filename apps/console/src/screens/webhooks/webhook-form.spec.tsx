@@ -1,5 +1,5 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
-import { screen } from '@testing-library/react';
+import { screen, waitFor } from '@testing-library/react';
 import { mockApi, renderPage } from '../../../test/render-page';
 import type { ApiSchemas } from '../../api/client';
 import type { WebhookInput } from './webhook-form';
@@ -42,6 +42,7 @@ describe('WebhookForm', () => {
     await user.click(screen.getByRole('button', { name: 'Add' }));
     const events = ['config.changed', 'request.published'];
     const edits = { events, format: 'slack', includeEnvironments: true };
+    await waitFor(() => expect(onSubmit).toHaveBeenCalled());
     expect(onSubmit).toHaveBeenCalledWith({ ...initialInput, ...edits }, edits);
   });
 
@@ -57,6 +58,7 @@ describe('WebhookForm', () => {
     await user.click(screen.getByLabelText(/Slack/));
     await user.click(screen.getByRole('button', { name: 'Add' }));
     const events = expect.arrayContaining(['request.opened', 'request.failed', 'config.emergency', 'rollout.halted']);
+    await waitFor(() => expect(onSubmit).toHaveBeenCalled());
     expect(onSubmit).toHaveBeenCalledWith(
       { ...initialInput, events, format: 'slack', includeEnvironments },
       expect.anything(),

@@ -8,7 +8,7 @@ import { DialogForm } from '../../ui/form';
 import type { EventType } from './event-labels';
 import { describeTriggers, eventLabels } from './event-labels';
 import { ChangedElsewhere } from '../../ui/changed-elsewhere';
-import { usePinnedFields } from '../../ui/use-pinned';
+import { usePinnedFields, useSubmitIfCurrent } from '../../ui/use-pinned';
 import { UserText } from '../../ui/user-text';
 
 type Format = ApiSchemas['WebhookFormat'];
@@ -54,12 +54,15 @@ export function WebhookForm({ projectId, webhook, label, onSubmit, isPending, er
   const environmentNames = useEnvironments(projectId)
     .map(({ name }) => name)
     .join(', ');
+  const { submit, isChecking } = useSubmitIfCurrent(form, ['project', projectId, 'webhooks'], () =>
+    onSubmit({ url, description, events, format, includeEnvironments }, form.edits),
+  );
   return (
     <DialogForm
       submitLabel={label}
       canSubmit={events.length > 0 && !form.isOutdated}
-      mutation={{ isPending, error }}
-      onSubmit={() => onSubmit({ url, description, events, format, includeEnvironments }, form.edits)}
+      mutation={{ isPending: isChecking || isPending, error }}
+      onSubmit={submit}
     >
       <TextInput
         label="Payload URL"
