@@ -20332,7 +20332,7 @@ components:
         lastUsedAt:
           type: string
           format: date-time
-          description: When the session last started or was renewed. A client renews it when its access token expires, so it may have been used for up to ACCESS_TOKEN_TTL after this time.
+          description: When the session started or was last renewed. `cg` and the console renew a session that is in use once per ACCESS_TOKEN_TTL. Requests in between, and those of an idle browser tab, do not count.
       required:
         - id
         - isCurrent

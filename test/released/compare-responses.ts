@@ -30,6 +30,7 @@ const ignoredFields: readonly {
     reason: 'it is human-readable text',
   },
   { path: /^\/v1\/activity/, fields: /^items\.health\.(apps\.)?message$/, reason: 'it is human-readable text' },
+  { path: /\/revert$/, fields: /^items\.errors\.message$/, reason: 'it is human-readable text' },
   {
     path: /\/promotions$/,
     fields: /^(changesets\.items\.errors|unmerged)\.message$/,

@@ -12,6 +12,9 @@ import { router } from './router';
 import { isAnyDialogLocked } from './ui/open-dialogs';
 import { cssVariables, theme } from './ui/theme';
 
+// The icon's URL is relative to the first page, and the browser would resolve it again after each navigation.
+for (const icon of document.querySelectorAll<HTMLLinkElement>('link[rel=icon]')) icon.setAttribute('href', icon.href);
+
 // An upgrade removes the previous build's files, so an open page has to reload. Drafts survive the reload.
 addEventListener('vite:preloadError', () => reloadPage());
 addEventListener('beforeunload', (event) => void (hasDrafts() && confirmLeaving(event)));

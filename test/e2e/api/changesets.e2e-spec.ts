@@ -198,6 +198,13 @@ describe('reverting a changeset', () => {
     expect((await changesets.configOf(shop, updatedKey)).body.content).toEqual({ port: 2 });
     expect((await changesets.configOf(shop, newKey)).body).toMatchObject({ version: 3, content: { port: 1 } });
   });
+
+  it('says that a config was deleted, instead of naming the version of its deletion', async () => {
+    const key = await changesets.aConfig(shop);
+    await world.asAdmin('delete', `/v1/projects/${shop.id}/configs/${key}`).expect(204);
+    const { errors } = expectProblem(await changesets.post([update(shop, key, 2, 1)]), 409, 'version-conflict');
+    expect(errors).toMatchObject([{ message: expect.stringContaining(`${key} was deleted`), currentVersion: 2 }]);
+  });
 });
 
 it('keeps the audit log verifiable after a changeset', async () => {

@@ -37,7 +37,7 @@ it('sets up teams and a template twice, and lets a developer start a protected s
   expect(protection.out).toContain(`Approvers: team:${sre}.`);
 
   const create = ['project', 'create', service, '--like', template];
-  expect(await cgAs(developer, ...create)).toMatchObject({ code: 2, err: like(/adminsCopyProject/) });
+  expect(await cgAs(developer, ...create)).toMatchObject({ code: 2, err: like(/cg project delegate/) });
   const [{ id: templateId }] = (await world.asAdmin('get', `/v1/projects?q=${template}`)).body.items;
   await world.asAdmin('put', `/v1/projects/${templateId}/delegation`).send({ adminsCopyProject: true }).expect(200);
   expect(await cgAs(developer, ...create)).toEqual({

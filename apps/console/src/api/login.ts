@@ -43,6 +43,7 @@ interface SessionResponse {
   readonly accessToken?: string;
   readonly expiresIn?: number;
   readonly renewIn?: number;
+  readonly isRenewalDue?: true;
   readonly shortSessions?: number;
 }
 
@@ -91,6 +92,10 @@ class Login {
         this.#notifyOtherTabs(response.user);
       }
       this.#applySession(response);
+      if (!response.isRenewalDue) return;
+      // Only a renewal records the session's last use, and a short visit would cause none.
+      this.#wasActive = true;
+      void this.#renew().catch(() => undefined);
     } catch (error) {
       const isRefused = error instanceof Problem && !error.isTemporary && error.code !== 'proxy-response';
       if (!isRefused) throw error;

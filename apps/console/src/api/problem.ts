@@ -52,3 +52,7 @@ export const isGone = (error: unknown): error is Problem =>
   error instanceof Problem && error.code !== 'proxy-response' && (error.status === 403 || error.status === 404);
 
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** Joins messages, of which some already end with a period. */
+export const joinSentences = (messages: readonly string[]): string =>
+  messages.map((message) => (/[.?!]$/.test(message) ? message : `${message}.`)).join(' ');

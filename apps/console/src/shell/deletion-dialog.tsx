@@ -12,7 +12,7 @@ import { QueryView } from '../ui/query-view';
 import { ChangeButton } from '../ui/change-button';
 import { EnvironmentBadge, isProduction, ProjectName } from '../ui/environment';
 import { Leftovers } from '../ui/leftovers';
-import { ClockTime } from '../ui/relative-time';
+import { ClockTime, formatDay } from '../ui/relative-time';
 import { TargetSummary } from '../ui/target-summary';
 import type { Target } from '../ui/target-summary';
 import { UserText } from '../ui/user-text';
@@ -198,7 +198,7 @@ const UserImpact = ({ tokens, soleAdminOf, leftovers }: DeletionPreview) => (
               <b>
                 <UserText>{name}</UserText>
               </b>{' '}
-              <span className="hint">{lastUsedOn ? `last used on ${lastUsedOn}` : 'never used'}</span>
+              <span className="hint">{lastUsedOn ? `last used on ${formatDay(lastUsedOn)}` : 'never used'}</span>
             </li>
           ))}
         </ul>

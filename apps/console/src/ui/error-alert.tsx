@@ -2,6 +2,7 @@ import { Alert, Button, Group } from '@mantine/core';
 import { hasCode, messageOf, Problem } from '../api/problem';
 import { formatPointer } from '../json/pointer-labels';
 import { Icon } from './icons';
+import { ServerMessage } from './server-message';
 
 /** Labels for request fields that have a different name on the page. */
 const labels: Readonly<Record<string, string>> = {
@@ -13,12 +14,13 @@ const labels: Readonly<Record<string, string>> = {
 };
 
 /**
- * Converts a request pointer to the page's wording: `/url` to “Payload URL”, and `/content/pool/max` to `pool › max`.
+ * Converts a request pointer to the page's wording: `/publishAt` to “Publish at”, and `/content/pool/max` to `pool › max`.
  */
 function fieldLabelOf(pointer: string): string {
   const [, name = '', ...inner] = pointer.split('/');
   if (inner.length > 0) return formatPointer(pointer.replace(/^\/content(?=\/)/, ''));
-  return labels[name] ?? name.charAt(0).toUpperCase() + name.slice(1);
+  const words = name.replace(/Ids?$/, '').replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+  return labels[name] ?? words.charAt(0).toUpperCase() + words.slice(1);
 }
 
 /** Shows the server's error message, with a retry button if `onRetry` is set. */
@@ -35,11 +37,13 @@ export function ErrorAlert({ error, onRetry, title }: { error: unknown; onRetry?
       {lines.length > 1 ? (
         <ul>
           {lines.map((line) => (
-            <li key={line}>{line}</li>
+            <li key={line}>
+              <ServerMessage text={line} />
+            </li>
           ))}
         </ul>
       ) : (
-        (lines[0] ?? messageOf(error))
+        <ServerMessage text={lines[0] ?? messageOf(error)} />
       )}
       {isGone && ' It cannot be recovered. The config’s history shows which versions remain.'}
       {onRetry && !isGone && (

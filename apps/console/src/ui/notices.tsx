@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { messageOf } from '../api/problem';
 import { Subject, useSubject } from '../api/subject';
+import { ServerMessage } from './server-message';
 
 export interface NoticeAction {
   /** The button's label. It should name what the action affects, because several notifications may be visible at once. */
@@ -41,7 +42,12 @@ export const notifyInfo = (message: ReactNode, action?: NoticeAction, durationMs
   showNotice({ isError: false, isNeutral: true, message, action, ...(!action && { durationMs }) });
 
 export const notifyError = (error: unknown, action?: NoticeAction): void =>
-  showNotice({ isError: true, message: messageOf(error), action, ...(!action && { durationMs: 12_000 }) });
+  showNotice({
+    isError: true,
+    message: <ServerMessage text={messageOf(error)} />,
+    action,
+    ...(!action && { durationMs: 12_000 }),
+  });
 
 /** Reports a partial result. It stays until it is dismissed, because the user still has something to do. */
 export const notifyWarning = (message: ReactNode, action?: NoticeAction): void =>

@@ -18,6 +18,10 @@ const formatWithoutYear = new Intl.DateTimeFormat(undefined, {
   second: '2-digit',
 });
 
+/** The server records days in UTC, so format them in UTC to avoid shifting the date. */
+const dayFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' });
+export const formatDay = (date: string): string => dayFormat.format(new Date(date));
+
 export function formatRelativeTime(time: string, now = Date.now()): string {
   const seconds = (Date.parse(time) - now) / 1000;
   for (const [unit, unitSeconds] of secondsPerUnit)

@@ -37,6 +37,6 @@ export function ScheduledTime({ time, timeZone }: ScheduledTimeProps) {
   );
 }
 
-/** Converts the timestamps in a server message to local time. Do not use it for text that a user wrote. */
+/** Converts the unquoted timestamps in a server message to local time. Do not use it for text that a user wrote. */
 export const localizeTimestamps = (text: string): string =>
-  text.replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => formatInZone(time));
+  text.replaceAll(/(?<!")\b\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => formatInZone(time));

@@ -5,7 +5,10 @@ export interface StoredKeyUse {
 }
 
 /** Describes when an API key was last used. It never says "never", because earlier releases stored no uses. */
-export function formatLastUse({ lastUsedOn, useRecordedSince }: StoredKeyUse): string {
-  if (lastUsedOn) return lastUsedOn;
-  return useRecordedSince ? `none recorded since ${useRecordedSince}` : 'not recorded';
+export function formatLastUse(
+  { lastUsedOn, useRecordedSince }: StoredKeyUse,
+  formatDay = (day: string): string => day,
+): string {
+  if (lastUsedOn) return formatDay(lastUsedOn);
+  return useRecordedSince ? `none recorded since ${formatDay(useRecordedSince)}` : 'not recorded';
 }

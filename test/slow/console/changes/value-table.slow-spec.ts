@@ -65,6 +65,16 @@ describeConsole('the table of values by environment', () => {
     await page.getByRole('link', { name: 'View change request' }).waitFor();
   });
 
+  it('asks for true or false where a switch is not set', async () => {
+    await update(staging, { express: undefined });
+    await user.open(`/projects/${base.id}/configs`);
+    await button('Fields of checkout').click();
+    await button('Edit checkout › express in staging: not set').click();
+    await page.keyboard.type('yes\n');
+    await page.getByText('Enter true or false').waitFor();
+    await page.keyboard.press('Escape');
+  });
+
   it("edits by keyboard, keeps others' changes, shares drafts with the editor, and publishes them together", async () => {
     const { keyboard } = page;
     const edit = async (text: string): Promise<void> => {

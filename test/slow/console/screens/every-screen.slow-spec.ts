@@ -96,10 +96,28 @@ describeConsole('every screen of the console', () => {
     await user.page.getByRole('main').getByText(expectedText).first().waitFor();
   }
 
-  it.each(screens)('%s: escapes user-provided text', async (...screen) => {
+  /** A UUID, two periods, an unformatted date or a 12-hour time. */
+  const unreadableText = /.{0,40}(?:[0-9a-f]{8}-[0-9a-f]{4}-|(?<!\.)\.\.(?![./])|\d{4}-\d\d-\d\d|\d\s[AP]M\b).{0,40}/g;
+
+  /** Code is left out, because a command or a value may contain an ID. */
+  const readProse = (): Promise<string> =>
+    user.page.evaluate(`{
+      const main = document.querySelector('main').cloneNode(true);
+      for (const code of main.querySelectorAll('code, pre, .code')) code.replaceWith('CODE');
+      main.textContent;
+    }`);
+
+  /** Returns the content type. `fetch` resolves the URL against the current route, as the browser does for an icon. */
+  const loadIcon = (): Promise<string | null> =>
+    user.page.evaluate(`fetch(document.querySelector('link[rel=icon]').getAttribute('href'))
+      .then((response) => response.headers.get('Content-Type'))`);
+
+  it.each(screens)('%s: escapes user-provided text, is readable and has the icon', async (...screen) => {
     await show(screen);
 
     expect(await user.page.locator(injectedElement).count()).toBe(0);
+    expect((await readProse()).match(unreadableText)).toBeNull();
+    expect(await loadIcon()).toContain('image/svg+xml');
     expect(user.browserErrors).toEqual([]);
   });
 

@@ -6,6 +6,7 @@ import { messageOf } from '../../api/problem';
 import { formatPointer } from '../../json/pointer-labels';
 import { Icon } from '../../ui/icons';
 import { ScheduledTime } from '../../ui/scheduled-time';
+import { ServerMessage } from '../../ui/server-message';
 import { UserText } from '../../ui/user-text';
 import { WriteWarnings } from './write-warnings';
 import type { ApiSchemas } from '../../api/client';
@@ -106,7 +107,9 @@ function DryRunFailure({ dryRun: { error, retry } }: { dryRun: DryRun }) {
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="status" title="Could not check this change for warnings">
       <div>
-        <UserText>{messageOf(error)}</UserText>
+        <UserText>
+          <ServerMessage text={messageOf(error)} />
+        </UserText>
       </div>
       <Button mt="xs" size="xs" variant="default" loading={!retry} onClick={retry}>
         Check again

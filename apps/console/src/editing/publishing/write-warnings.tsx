@@ -5,6 +5,7 @@ import { isRisk } from '../../api/dry-run';
 import { Icon } from '../../ui/icons';
 import { InlineLink } from '../../ui/links';
 import { notifyWarning } from '../../ui/notices';
+import { ServerMessage } from '../../ui/server-message';
 import { UserText } from '../../ui/user-text';
 import { useFindRemedy } from './remedies';
 import { RequestProject } from './request-project';
@@ -56,7 +57,10 @@ function WarningList({ warnings, namesProjects, onRemedy }: WarningListProps) {
     <ul className="changes">
       {warnings.map((warning, position) => (
         <li key={position}>
-          {namesProjects && <RequestProject projectId={warning.projectId} />} <UserText>{warning.message}</UserText>{' '}
+          {namesProjects && <RequestProject projectId={warning.projectId} />}{' '}
+          <UserText>
+            <ServerMessage text={warning.message} />
+          </UserText>{' '}
           {warning.requestId !== undefined && (
             // A new tab keeps the dialog and its input.
             <InlineLink to="/requests/$requestId" params={{ requestId: warning.requestId }} target="_blank">

@@ -1,7 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { messageOf } from '../../api/problem';
+import { joinSentences, messageOf } from '../../api/problem';
 import { allMembersQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import type { Project } from '../../ui/project-family';
@@ -132,8 +132,7 @@ export function reportOutcome(
   const problems = [
     ...caveats,
     ...failed.map(
-      ({ project, error }) =>
-        `Could not change ${environmentNameOf(project)}: ${messageOf(error).replace(/\.?$/, '.')}`,
+      ({ project, error }) => `Could not change ${environmentNameOf(project)}: ${joinSentences([messageOf(error)])}`,
     ),
   ];
   const action = undo && applied.length > 0 ? { label: 'Undo role change', run: undo } : undefined;

@@ -12,7 +12,7 @@ import { ConfirmButton } from '../../ui/confirm-button';
 import { CopyableText } from '../../ui/copyable-text';
 import { listedNameOf } from '../../ui/environment';
 import { LoadMore } from '../../ui/load-more';
-import { RelativeTime } from '../../ui/relative-time';
+import { formatDay, RelativeTime } from '../../ui/relative-time';
 import { SearchSelect } from '../../ui/search-select';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
@@ -109,10 +109,6 @@ export function TokenTable({ userId, owner }: { userId: string; owner: Owner }) 
     </>
   );
 }
-
-/** The server records the day of last use in UTC, so format it in UTC to avoid shifting the date. */
-const dayFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' });
-const formatDay = (date: string): string => dayFormat.format(new Date(date));
 
 const scopeLabels = { backup: 'backups only', manage: 'admin, with settings', audit: 'audits only' };
 

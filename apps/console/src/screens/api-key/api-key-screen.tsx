@@ -18,7 +18,7 @@ import { ConfirmButton } from '../../ui/confirm-button';
 import { ConnectSnippets } from '../../ui/connect-snippets';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
-import { ClockTime, RelativeTime } from '../../ui/relative-time';
+import { ClockTime, formatDay, RelativeTime } from '../../ui/relative-time';
 import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { ConnectionStatus } from './connection-status';
@@ -144,7 +144,7 @@ function KeyUseCells({ apiKey }: { apiKey: Omit<ReplacedKey, 'expiresAt'> }) {
       </td>
       <td className="col-narrow" data-label="Last used">
         <Box w="8.25rem" style={{ whiteSpace: 'normal' }}>
-          {recentlyUsed && lastUsedAt ? <RelativeTime time={lastUsedAt} /> : formatLastUse(apiKey)}
+          {recentlyUsed && lastUsedAt ? <RelativeTime time={lastUsedAt} /> : formatLastUse(apiKey, formatDay)}
         </Box>
       </td>
     </>

@@ -4,7 +4,7 @@ import { connectionsQuery } from '../../api/overview';
 import { projectQuery } from '../../api/queries';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
-import { RelativeTime } from '../../ui/relative-time';
+import { formatDay, RelativeTime } from '../../ui/relative-time';
 import { UserText } from '../../ui/user-text';
 import { areAllWorking, hasUncountedApps, listFailingApps, useFailuresElsewhere } from '../change-health/app-status';
 
@@ -50,8 +50,9 @@ export function ConnectionStatus({ projectId }: { projectId: string }) {
   if (apiKeyUsedAt || apiKeyUsedOn)
     return (
       <Alert role="status" color="indigo" icon={<Icon name="check" />} title="Your service reached Config Guardian">
-        The API key was used {apiKeyUsedAt ? <RelativeTime time={apiKeyUsedAt} /> : `on ${apiKeyUsedOn}`}. No SDK or
-        agent is connected. Clients such as Spring and curl get changes when they read again.{caveat}
+        The API key was used{' '}
+        {apiKeyUsedAt ? <RelativeTime time={apiKeyUsedAt} /> : `on ${formatDay(apiKeyUsedOn ?? '')}`}. No SDK or agent
+        is connected. Clients such as Spring and curl get changes when they read again.{caveat}
       </Alert>
     );
   return (

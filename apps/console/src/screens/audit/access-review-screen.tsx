@@ -15,6 +15,7 @@ import { Screen } from '../../ui/screen';
 import { StatusBadge } from '../../ui/status-badge';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
+import { formatDay } from '../../ui/relative-time';
 import './access-review.css';
 
 type ProjectAccess = ApiSchemas['ProjectAccessDto'];
@@ -123,7 +124,7 @@ function ProjectDetails({ project }: { readonly project: ProjectAccess }) {
             <tr key={position}>
               <td>
                 <UserText>{describeHolder(entry)}</UserText>
-                {entry.kind === 'api-key' && <div className="hint">Last used: {formatLastUse(entry)}</div>}
+                {entry.kind === 'api-key' && <div className="hint">Last used: {formatLastUse(entry, formatDay)}</div>}
               </td>
               <td data-label="Access">
                 <UserText>{entry.configs ? `${entry.role} of ${entry.configs.join(', ')}` : entry.role}</UserText>

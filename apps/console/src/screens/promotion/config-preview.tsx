@@ -8,6 +8,7 @@ import { resolvesToString } from '../../json/secret-references';
 import { ChangeList, toChanges } from '../../ui/change-list';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
+import { joinSentences } from '../../api/problem';
 
 type Item = ApiSchemas['ChangesetDryRunDto']['items'][number];
 
@@ -82,7 +83,7 @@ export function ItemChanges({ item, isSelected = true }: ItemChangesProps) {
         />
       )}
       {isSelected && reasons.length > 0 && (
-        <ErrorAlert title="This change would be rejected" error={new Error(reasons.join('. '))} />
+        <ErrorAlert title="This change would be rejected" error={new Error(joinSentences(reasons))} />
       )}
     </>
   );

@@ -26,6 +26,7 @@ import { isLinked, selectAllConfigs } from './differences';
 import type { Choices, PromotionScope, Difference } from './differences';
 import { usePromotion } from './use-promotion';
 import { pinnedPreview, refreshPinnedPreviews } from '../../ui/use-pinned';
+import { joinSentences } from '../../api/problem';
 
 interface PromotionFormProps {
   readonly scope: PromotionScope;
@@ -111,7 +112,7 @@ export function PromotionForm(props: PromotionFormProps) {
         <ErrorAlert
           key={`${item.projectId} ${item.key}`}
           title={`${item.key} would be rejected in ${[source, target].find(({ id }) => id === item.projectId)?.environment ?? 'base'}`}
-          error={new Error(rejectionReasons(item).join('. '))}
+          error={new Error(joinSentences(rejectionReasons(item)))}
           onRetry={refreshPreviews}
         />
       ))}

@@ -182,7 +182,7 @@ function Copy({
   const { projectId, projectName, environment, version, requestId, match, isCurrent } = copy;
   return (
     <li>
-      <UserText>{[projectName ?? projectId, environment].filter(Boolean).join('/')}</UserText>:{' '}
+      <UserText>{[projectName ?? 'a deleted project', environment].filter(Boolean).join('/')}</UserText>:{' '}
       {requestId === null ? (
         <InlineLink
           to="/projects/$projectId/configs/$key"

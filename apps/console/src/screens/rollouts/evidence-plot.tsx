@@ -109,7 +109,8 @@ export function EvidencePlot({ rollout, signal, series }: EvidencePlotProps) {
   const timeAt = (seconds: number): string =>
     new Date(Date.parse(rollout.startedAt) + seconds * 1_000).toLocaleString(undefined, {
       timeStyle: maxSeconds < tenMinutesInSeconds ? 'medium' : 'short',
-      dateStyle: maxSeconds < halfDayInSeconds ? undefined : 'short',
+      dateStyle: maxSeconds < halfDayInSeconds ? undefined : 'medium',
+      hourCycle: 'h23',
     });
   const withChange = pathsOf(series, 'with', xOf, yOf);
   const description =

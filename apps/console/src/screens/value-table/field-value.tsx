@@ -205,6 +205,8 @@ function ValueInput({ label, kind, savedText, input: { text, error }, onChange, 
     if (isClosed.current) return;
     if (text === savedText) return close(returnsFocus);
     const json = kind === 'string' ? JSON.stringify(text) : text.trim();
+    if (kind === 'boolean' && json !== 'true' && json !== 'false')
+      return onChange({ text, error: 'Enter true or false' });
     if (parseIfValid(json) === undefined || (kind === 'number' && !/^-?\d/.test(json)))
       return onChange({ text, error: kind === 'number' ? 'Enter a number' : 'Enter valid JSON' });
     onSave(json);

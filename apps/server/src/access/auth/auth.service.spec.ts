@@ -108,7 +108,7 @@ describe('login', () => {
     const blocked = service.login({ email, password }, aContext({ address: '198.51.100.1' }));
     await expect(blocked).rejects.toMatchObject({
       code: 'rate-limited',
-      detail: { retryAfterSeconds: expect.any(Number) },
+      detail: { detail: expect.stringMatching(/Try again in \d+ minutes\.$/), retryAfterSeconds: expect.any(Number) },
     });
   });
 
@@ -205,6 +205,15 @@ describe('session lifetime', () => {
     expect(last.expiresIn).toBe(20);
     jest.setSystemTime(startedAt + 12 * hourMs);
     await expect(service.refresh(last.refreshToken, aContext())).rejects.toMatchObject({ code: 'token-expired' });
+  });
+
+  it('is due for renewal in a browser once the lifetime of an access token has passed', async () => {
+    jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] });
+    const { service } = await aService();
+    const { refreshToken, expiresIn } = await service.login({ email, password }, aContext());
+    expect(await service.resume(refreshToken, aContext())).toMatchObject({ isRenewalDue: false });
+    jest.setSystemTime(Date.now() + expiresIn * 1000);
+    expect(await service.resume(refreshToken, aContext())).toMatchObject({ isRenewalDue: true });
   });
 
   it('is the refresh token lifetime with AUTH_RULES=standard', async () => {

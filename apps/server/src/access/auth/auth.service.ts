@@ -33,6 +33,11 @@ interface PresentedToken {
   readonly family: RefreshFamilyEntity;
 }
 
+export interface ResumedSession extends TokenPairDto {
+  /** Whether the last renewal, which counts as the last use, is older than the lifetime of an access token. */
+  readonly isRenewalDue: boolean;
+}
+
 /**
  * Starts, renews and ends sessions. The access guard runs no read barrier for public routes, so these methods run
  * their own. Otherwise a user or session just created on another node might be missing.
@@ -111,7 +116,7 @@ export class AuthService {
    * Issues an access token for a browser without extending its session. Returns undefined if the session does not
    * exist.
    */
-  async resume(refreshToken: string, context: RequestContext): Promise<TokenPairDto | undefined> {
+  async resume(refreshToken: string, context: RequestContext): Promise<ResumedSession | undefined> {
     const token = parseRefreshToken(refreshToken);
     if (!token) return undefined;
     const find = () => this.consensus.state.of(refreshFamilies).get(token.familyId);
@@ -122,7 +127,8 @@ export class AuthService {
     if (!family || remainingMs <= 0) return undefined;
     requireOwnCertificate(context, this.consensus.state.of(users).get(family.userId)?.email ?? '');
     context.actorId = family.userId;
-    return this.#issueTokens(family.userId, token, remainingMs);
+    const tokens = this.#issueTokens(family.userId, token, remainingMs);
+    return { ...tokens, isRenewalDue: sessionTtlMs(this.settings) - remainingMs >= tokens.expiresIn * 1000 };
   }
 
   async #renew(

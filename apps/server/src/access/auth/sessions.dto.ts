@@ -43,8 +43,8 @@ export class SessionDto {
   @ApiProperty({
     format: 'date-time',
     description:
-      'When the session last started or was renewed. A client renews it when its access token expires, so it may ' +
-      'have been used for up to ACCESS_TOKEN_TTL after this time.',
+      'When the session started or was last renewed. `cg` and the console renew a session that is in use once per ' +
+      'ACCESS_TOKEN_TTL. Requests in between, and those of an idle browser tab, do not count.',
   })
   readonly lastUsedAt: string;
 }

@@ -29,6 +29,8 @@ export interface ConsoleSession extends ShortSessions {
   readonly accessToken?: string;
   /** Lifetime of the access token in seconds. */
   readonly expiresIn?: number;
+  /** Set if a page that has just been opened should renew the session. */
+  readonly isRenewalDue?: true;
 }
 
 /** Manages cookie-based browser sessions. */
@@ -48,7 +50,8 @@ export class ConsoleSessionService {
     requireSameOrigin(request);
     const refreshToken = this.#cookie(request).read();
     const tokens = refreshToken && (await this.auth.resume(refreshToken, request.context));
-    return tokens ? this.#toSession(tokens, request) : this.#signedOutSession;
+    if (!tokens) return this.#signedOutSession;
+    return { ...this.#toSession(tokens, request), ...(tokens.isRenewalDue && { isRenewalDue: true }) };
   }
 
   async begin(dto: LoginDto, request: ContextRequest, response: Response): Promise<ConsoleSession> {

@@ -1,7 +1,7 @@
 import type { RateLimiterAbstract } from 'rate-limiter-flexible';
 import { RateLimiterRes, RateLimiterMemory, RateLimiterRedis } from 'rate-limiter-flexible';
 import { reject } from '../../common/problems/rejected';
-import { toRetrySeconds } from './rate-limited';
+import { describeWait, toRetrySeconds } from './rate-limited';
 import type { RedisConnections } from '../../storage/redis/redis-connections';
 
 /** A counter shared by all nodes, and the circuit breaker that guards it. */
@@ -76,7 +76,7 @@ const resultOf = (consumed: Promise<RateLimiterRes>): Promise<RateLimiterRes> =>
 
 function rejectRateLimited({ msBeforeNext }: RateLimiterRes): never {
   return reject('rate-limited', {
-    detail: 'Too many failed attempts.',
+    detail: `Too many failed attempts. ${describeWait(msBeforeNext)}`,
     retryAfterSeconds: toRetrySeconds(msBeforeNext),
   });
 }

@@ -4,13 +4,14 @@ import { temporaryChanges } from '../../content/write-gate/tables/change-request
 import { hasSchedules } from '../../content/write-gate/emergency-writes.rules';
 import { temporaryValuesOf } from '../../content/write-gate/temporary-values.rules';
 import type { RequestContext } from '../../common/http/request-context';
-import { reject } from '../../common/problems/rejected';
+import { reject, Rejected } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { ChangeValidator } from '../../content/configs/change-validator';
 import type { SerializedContent } from '../../content/configs/change-validator';
 import type { BaseVersionField } from '../../content/configs/config-base.rules';
 import { requireConfig } from '../../content/configs/config.rules';
+import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { ChangeInput } from './change-input';
 import { requireExpectedVersion, requireValidBaseVersion } from './changeset.rules';
@@ -33,7 +34,16 @@ export class ItemValidator {
 
   requireExpectedVersion(item: ChangeInput): void {
     const { projectId, key, operation, expectedVersion = null } = item;
-    requireExpectedVersion(this.consensus.state, { projectId, key, operation, expectedVersion });
+    const { state } = this.consensus;
+    try {
+      requireExpectedVersion(state, { projectId, key, operation, expectedVersion });
+    } catch (error) {
+      const isDeleted = operation !== 'create' && !state.of(configs).get(projectId, key);
+      if (!(error instanceof Rejected) || !isDeleted) throw error;
+      // A deletion has a version too, but its number does not tell the user what happened.
+      const detail = `${key} was deleted in the meantime. Restore it first, or discard this change.`;
+      throw new Rejected(error.code, { ...error.detail, detail });
+    }
   }
 
   /** `content` is the result of `serializeContent`. `items` are those of the same changeset. */

@@ -103,6 +103,16 @@ const currentWording: Wording = {
     'Only a system administrator can do this without a project. Set "projectId" to a project that you administer: %.',
   'To include the environments, this needs the role admin in each of them.':
     'To include the environments, you need the admin role in each of them.',
+  'Creating a config needs the role admin in the project. An admin can allow it for editors with the setting editorsCreateConfigs (cg project delegate).':
+    'You need the admin role in this project to create a config. An admin can allow it for editors, under Settings › Delegation or with "cg project delegate".',
+  'The schema % comes from another project. With editorsCreateConfigs, an editor can use the schemas of this project and those without an owner. Choose one of them, or ask an admin to create the config.':
+    'The schema % comes from another project. An editor can use the schemas of this project and those without an owner. Choose one of them, or ask an admin to create the config.',
+  'Creating a project like this one needs a system administrator. They can allow it for the admins of this project with the setting adminsCopyProject (cg project delegate).':
+    'Only a system administrator can create a project like this one. They can allow it for its admins, under Settings › Delegation or with "cg project delegate".',
+  'Only a logged-in system administrator can change adminsCopyProject.':
+    "Only a logged-in system administrator can change whether a project's admins can create projects like it.",
+  'The project % has not shared % with this project.': 'The other project has not shared this config with this one.',
+  '% is not shared with the project %.': '% is not shared with that project.',
   'The group has a role here already.': 'The group already has a role in this project.',
   'This needs the user concerned.': 'You can only do this for your own user.',
   'This needs the user concerned or a system administrator.':
