@@ -14,6 +14,8 @@ export interface Action {
 /** This changes synchronously, because the second click of a double click can arrive before React renders. */
 export const runningActions = new Subject<readonly Action[]>([]);
 
+const failures = new WeakMap<Action, unknown>();
+
 /** A mutation that ignores a repeat of a running call, and keeps the open dialogs from closing until it has ended. */
 export function useAction<Result, Input = void>(
   options: UseMutationOptions<Result, Error, Input>,
@@ -31,16 +33,20 @@ export function useAction<Result, Input = void>(
       runningActions.set([...runningActions.get(), action]);
       const end = (): void => runningActions.set(runningActions.get().filter((running) => running !== action));
       // The mutation reports its own error.
-      mutateAsync(...args).then(end, end);
+      mutateAsync(...args)
+        .catch((error: unknown) => failures.set(action, error))
+        .finally(end);
     },
     [mutateAsync, sourceId],
   );
   return { ...mutation, mutate };
 }
 
-/** Calls `start`, and resolves when the actions that it started have ended. */
-export async function runActions(start: () => void): Promise<void> {
+/** Calls `start`, and resolves with the errors of the actions that it started when they have ended. */
+export async function runActions(start: () => void): Promise<readonly unknown[]> {
   const earlier = runningActions.get();
   start();
+  const started = runningActions.get().filter((action) => !earlier.includes(action));
   await runningActions.until((running): running is readonly Action[] => running.every((it) => earlier.includes(it)));
+  return started.flatMap((action) => failures.get(action) ?? []);
 }

@@ -7,6 +7,7 @@ import { useSubject } from '../api/subject';
 import { Icon } from './icons';
 import type { Pin } from './use-pinned';
 import { Person } from './people';
+import { scrollToCenter } from './scroll-to-center';
 
 interface ChangedElsewhereProps {
   readonly pin: Pin;
@@ -37,7 +38,13 @@ export function ChangedElsewhere({
     choice();
   };
   return (
-    <Alert color="orange" icon={<Icon name="alert" />} role="alert" title="Changed elsewhere in the meantime">
+    <Alert
+      ref={scrollToCenter}
+      color="orange"
+      icon={<Icon name="alert" />}
+      role="alert"
+      title="Changed elsewhere in the meantime"
+    >
       <Stack gap="xs">
         <div>{children}</div>
         <Group gap="xs">
@@ -61,10 +68,10 @@ interface LatestVersionProps {
   readonly updatedByName?: string | null;
 }
 
-export const LatestVersion = ({ version, updatedBy, updatedByName = null }: LatestVersionProps) => (
+export const LatestVersion = ({ version, updatedBy, updatedByName }: LatestVersionProps) => (
   <>
     Version {version} was saved{' '}
-    {updatedBy && (
+    {updatedBy && updatedByName && (
       <>
         by <Person id={updatedBy} name={updatedByName} />{' '}
       </>

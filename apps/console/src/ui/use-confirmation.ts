@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { runActions } from '../api/actions';
+import { isConflict } from '../api/problem';
 
-/** Runs a confirmed action, and closes its dialog only when the action has ended. */
+/** Runs a confirmed action, and closes its dialog only when the action has ended. After a conflict, it asks again. */
 export function useConfirmation(
   onConfirm: (() => void) | undefined,
   onClose: () => void,
@@ -10,9 +11,9 @@ export function useConfirmation(
   const confirm = (): void => {
     if (!onConfirm) return;
     setIsRunning(true);
-    void runActions(onConfirm).then(() => {
+    void runActions(onConfirm).then((errors) => {
       setIsRunning(false);
-      onClose();
+      if (!errors.some(isConflict)) onClose();
     });
   };
   return { confirm, isRunning };

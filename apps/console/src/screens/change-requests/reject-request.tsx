@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { ChangeButton } from '../../ui/change-button';
 import { Dialog } from '../../ui/dialog';
 import { Form } from '../../ui/form';
+import { useConfirmation } from '../../ui/use-confirmation';
 
 interface RejectRequestProps {
   readonly title: string;
@@ -16,13 +17,10 @@ interface RejectRequestProps {
 /** The dialog that rejects a change request. It requires a reason, so that the author knows what to fix. */
 export function RejectRequest({ title, isOutdated, children, onReject, onClose }: RejectRequestProps) {
   const [reason, setReason] = useInputState('');
-  const submit = (): void => {
-    onClose();
-    onReject(reason.trim());
-  };
+  const { confirm, isRunning } = useConfirmation(() => onReject(reason.trim()), onClose);
   return (
     <Dialog onClose={onClose} title={`Reject ${title}`}>
-      <Form onSubmit={submit}>
+      <Form onSubmit={confirm}>
         <Stack>
           <Textarea
             label="Reason"
@@ -42,6 +40,7 @@ export function RejectRequest({ title, isOutdated, children, onReject, onClose }
             <ChangeButton
               type="submit"
               color="red"
+              loading={isRunning}
               disabled={isOutdated}
               disabledReason={reason.trim() === '' ? 'Enter a reason' : undefined}
             >
