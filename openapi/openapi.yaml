@@ -12157,6 +12157,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/FoundValueDto"
+        moreMatches:
+          type: integer
+          example: 2
+          description: The number of further values that match like those in `matches`. Absent if there are none.
+          format: int64
       required:
         - modIndex
         - createdAt
@@ -13701,6 +13706,16 @@ components:
           nullable: true
           example: null
           description: The time of the first failure since the last successful delivery.
+        retryAfter:
+          type: string
+          format: date-time
+          example: 2026-01-31T13:00:00.000Z
+          description: Present while the receiver's `Retry-After` holds back all deliveries, including redeliveries and test events. Any update of the webhook ends the hold.
+        previousSecretUntil:
+          type: string
+          format: date-time
+          example: 2026-02-01T12:00:00.000Z
+          description: Present while messages are also signed with the secret that the last rotation replaced.
       required:
         - modIndex
         - createdAt
@@ -13859,6 +13874,16 @@ components:
           nullable: true
           example: null
           description: The time of the first failure since the last successful delivery.
+        retryAfter:
+          type: string
+          format: date-time
+          example: 2026-01-31T13:00:00.000Z
+          description: Present while the receiver's `Retry-After` holds back all deliveries, including redeliveries and test events. Any update of the webhook ends the hold.
+        previousSecretUntil:
+          type: string
+          format: date-time
+          example: 2026-02-01T12:00:00.000Z
+          description: Present while messages are also signed with the secret that the last rotation replaced.
         secret:
           type: string
           pattern: ^whsec_[A-Za-z0-9+/=]+$
@@ -14009,6 +14034,11 @@ components:
           nullable: true
           example: null
           description: The time of the first failure since the last successful delivery.
+        retryAfter:
+          type: string
+          format: date-time
+          example: 2026-01-31T13:00:00.000Z
+          description: Present while the receiver's `Retry-After` holds back all deliveries, including redeliveries and test events. Any update of the webhook ends the hold.
         secret:
           type: string
           pattern: ^whsec_[A-Za-z0-9+/=]+$

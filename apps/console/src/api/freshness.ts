@@ -15,7 +15,7 @@ declare module '@tanstack/react-query' {
 export const defaultCooldownMs = 10_000;
 
 /** For a small response that must be current even while the server changes all the time. */
-export const cheap = { meta: { cooldownMs: 0 } } as const;
+export const cheap = { meta: { cooldownMs: 1_000 } } as const;
 
 /** For a request that scans many configs or records. */
 export const expensive = { meta: { cooldownMs: 60_000 } } as const;

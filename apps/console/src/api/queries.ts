@@ -1,10 +1,17 @@
 import type { InfiniteData, QueryKey } from '@tanstack/react-query';
-import { hashKey, infiniteQueryOptions, MutationCache, queryOptions, QueryCache, QueryClient } from '@tanstack/react-query';
+import {
+  hashKey,
+  infiniteQueryOptions,
+  MutationCache,
+  queryOptions,
+  QueryCache,
+  QueryClient,
+} from '@tanstack/react-query';
 import { backoffMs } from '@config-guardian/values';
 import type { paths } from './api-types';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { cheap, expensive } from './freshness';
+import { cheap, expensive, polled } from './freshness';
 import { isConflict, isGone, Problem } from './problem';
 
 /**
@@ -247,9 +254,16 @@ export const changesetQuery = (changesetId: string) =>
       dataOf(api.GET('/v1/changesets/{changesetId}', { params: { path: { changesetId } }, signal })),
   });
 
+type Webhook = ApiSchemas['WebhookDto'];
+
+/** A hold and the validity of an old secret end without a log entry. */
+const hasTimedState = ({ retryAfter, previousSecretUntil }: Webhook): boolean =>
+  Boolean(retryAfter ?? previousSecretUntil);
+
 export const webhooksQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'webhooks'],
+    ...polled<readonly Webhook[]>((webhooks) => (webhooks?.some(hasTimedState) ? 'slow' : 'never')),
     queryFn: ({ signal }) =>
       fetchAllPages((cursor) => {
         const params = { path: { projectId }, query: { limit: 200, cursor } };
@@ -260,6 +274,8 @@ export const webhooksQuery = (projectId: string) =>
 export const webhookQuery = (projectId: string, webhookId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'webhooks', webhookId],
+    ...cheap,
+    ...polled<Webhook>((webhook) => (webhook && hasTimedState(webhook) ? 'slow' : 'never')),
     queryFn: ({ signal }) => {
       const params = { path: { projectId, webhookId } };
       return dataOf(api.GET('/v1/projects/{projectId}/webhooks/{webhookId}', { params, signal }));
@@ -276,11 +292,13 @@ export const deliveryQuery = (projectId: string, webhookId: string, deliveryId: 
     },
   });
 
-export const deliveriesQuery = (projectId: string, webhookId: string) =>
-  pagedQuery(['project', projectId, 'deliveries', webhookId], (cursor, signal) => {
+export const deliveriesQuery = (projectId: string, webhookId: string) => ({
+  ...pagedQuery(['project', projectId, 'deliveries', webhookId], (cursor, signal) => {
     const params = { path: { projectId, webhookId }, query: { limit: 20, cursor } };
     return dataOf(api.GET('/v1/projects/{projectId}/webhooks/{webhookId}/deliveries', { params, signal }));
-  });
+  }),
+  ...cheap,
+});
 
 export type AuditFilter = Omit<NonNullable<paths['/v1/audit']['get']['parameters']['query']>, 'limit' | 'cursor'>;
 

@@ -294,6 +294,8 @@ it('webhook delete shows how to restore the webhook, and webhook restore does so
   expect(await cg('webhook', 'list', '--deleted', ...flags)).toContain(url);
   await cg('webhook', 'restore', url, ...flags);
   expect(await cg('webhook', 'list', ...flags)).toMatch(/hook .* on /);
+  await cg('webhook', 'new-secret', url, ...flags);
+  expect((await shell.cg('webhook', 'list', ...flags)).err).toMatch(/also signed with the old secret until/);
 });
 
 it('webhook restore says that a paused webhook is still off', async () => {

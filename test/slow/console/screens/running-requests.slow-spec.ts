@@ -47,6 +47,20 @@ describeConsole('a dialog whose request is running', () => {
     await world.http('get', '/v1/read').set('X-API-Key', apiKey).expect(200);
   });
 
+  it('keeps showing a credential although its project is deleted elsewhere', async () => {
+    const path = `/projects/${(await world.aProject()).id}`;
+    const webhook = { url: `${world.url}/hook`, events: ['webhook.disabled'] };
+    const { body } = await world.asAdmin('post', `/v1${path}/webhooks`).send(webhook).expect(201);
+    await user.navigate(`${path}/webhooks/${body.id}`);
+    await page.getByRole('button', { name: 'Rotate secret' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Rotate secret' }).click();
+    await page.getByText('The old secret stays valid until').waitFor();
+    await world.asAdmin('delete', `/v1${path}`).expect(204);
+    for (let polls = 0; polls < 2; polls++) await page.waitForResponse('**/v1/auth/me');
+    await page.getByRole('button', { name: 'I have copied the secret' }).click();
+    await page.getByText('Project not found').waitFor();
+  });
+
   it('keeps a confirmation open until its request has ended', async () => {
     const project = await world.aProject();
     await world.anApiKey(project, 'orders');

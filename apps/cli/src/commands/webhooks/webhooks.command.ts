@@ -40,14 +40,23 @@ const listCommand = (): Command =>
         out.list(items, {
           URL: webhookLabel,
           EVENTS: ({ events }) => events.join(' '),
-          STATE: ({ enabled, failingSince }) =>
-            enabled ? (failingSince ? `failing since ${failingSince}` : 'on') : 'off',
+          STATE: describeState,
           ID: ({ id }) => id,
         });
         for (const webhook of items.filter(({ disabledReason }) => disabledReason === 'restored'))
           out.message(describeDisabled(webhook, targetFlags));
+        for (const webhook of items.filter(({ previousSecretUntil }) => previousSecretUntil))
+          out.message(
+            `Deliveries to ${webhookLabel(webhook)} are also signed with the old secret until ${webhook.previousSecretUntil}.`,
+          );
       }),
     );
+
+function describeState({ enabled, retryAfter, failingSince }: Webhook): string {
+  if (!enabled) return 'off';
+  if (retryAfter) return `on hold until ${retryAfter}`;
+  return failingSince ? `failing since ${failingSince}` : 'on';
+}
 
 const describeDisabled = (webhook: Webhook, targetFlags: string): string =>
   webhook.disabledReason === 'restored'
@@ -210,7 +219,11 @@ async function findWebhook(api: Api, project: Project, urlOrId: string): Promise
   return match;
 }
 
-const showSecret = (out: Output, webhook: ApiSchemas['CreatedWebhookDto'], targetFlags: string): Promise<void> =>
+const showSecret = (
+  out: Output,
+  webhook: ApiSchemas['CreatedWebhookDto' | 'RotatedWebhookSecretDto'],
+  targetFlags: string,
+): Promise<void> =>
   showOnce(out, webhook, {
     secret: webhook.secret,
     name: `the signing secret of webhook ${webhookLabel(webhook)}`,

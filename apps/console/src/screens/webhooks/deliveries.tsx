@@ -3,7 +3,6 @@ import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { polled } from '../../api/freshness';
 import { deliveriesQuery, deliveryQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { QueryView } from '../../ui/query-view';
@@ -21,11 +20,15 @@ interface DeliveriesProps {
   readonly webhookId: string;
   /** The URL for display, masked if it is a credential. */
   readonly url: string;
+  readonly isOnHold: boolean;
 }
 
+export const describeQueued = (subject: string, isOnHold: boolean): string =>
+  isOnHold ? `${subject} queued. It will be sent when the hold ends.` : `${subject} queued.`;
+
 /** Lists a webhook's deliveries, each expandable to show its request. */
-export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
-  const list = useInfiniteQuery({ ...deliveriesQuery(projectId, webhookId), ...polled('normal') });
+export function Deliveries(props: DeliveriesProps) {
+  const list = useInfiniteQuery(deliveriesQuery(props.projectId, props.webhookId));
   return (
     <>
       <QueryView query={list}>
@@ -37,7 +40,7 @@ export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
           ) : (
             <Table columns={['Event', 'Status', 'Response', 'Last attempt']} hasActions>
               {items.map((item) => (
-                <Row key={item.id} projectId={projectId} webhookId={webhookId} url={url} item={item} />
+                <Row key={item.id} {...props} item={item} />
               ))}
             </Table>
           )
@@ -48,13 +51,19 @@ export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
   );
 }
 
-function Row({ projectId, webhookId, url, item }: DeliveriesProps & { readonly item: Delivery }) {
+type DeliveryProps = DeliveriesProps & { readonly item: Delivery };
+
+function Row(props: DeliveryProps) {
+  const { projectId, webhookId, isOnHold, item } = props;
   const [isOpen, details] = useDisclosure();
   const route = '/v1/projects/{projectId}/webhooks/{webhookId}/deliveries/{deliveryId}/redeliver';
   const redeliver = useChange(
     (deliveryId: string, header) =>
       dataOf(api.POST(route, { params: { path: { projectId, webhookId, deliveryId }, header } })),
-    { invalidates: [['project', projectId, 'deliveries', webhookId]], successMessage: () => 'Redelivery queued.' },
+    {
+      invalidates: [['project', projectId, 'deliveries', webhookId]],
+      successMessage: () => describeQueued('Redelivery', isOnHold),
+    },
   );
   return (
     <>
@@ -66,7 +75,7 @@ function Row({ projectId, webhookId, url, item }: DeliveriesProps & { readonly i
           </button>
         </td>
         <td>
-          <DeliveryStatus {...item} />
+          <DeliveryStatus {...props} />
         </td>
         <td data-label="Response">
           <DeliveryResult {...item} />
@@ -81,7 +90,7 @@ function Row({ projectId, webhookId, url, item }: DeliveriesProps & { readonly i
       {isOpen && (
         <tr className="detail">
           <td colSpan={5}>
-            <DeliveryDetails projectId={projectId} webhookId={webhookId} url={url} item={item} />
+            <DeliveryDetails {...props} />
           </td>
         </tr>
       )}
@@ -90,8 +99,9 @@ function Row({ projectId, webhookId, url, item }: DeliveriesProps & { readonly i
 }
 
 /** The status of a delivery and the time of its next retry. */
-function DeliveryStatus({ status, attempts, nextAttemptAt }: Delivery) {
+function DeliveryStatus({ item: { status, attempts, nextAttemptAt }, isOnHold }: DeliveryProps) {
   if (status === 'delivered') return 'delivered';
+  if (attempts === 0 && isOnHold) return 'on hold';
   if (attempts === 0) return nextAttemptAt ? 'pending' : 'waiting for the webhook to be enabled';
   return (
     <>
@@ -118,7 +128,7 @@ const DeliveryResult = ({ lastResult }: Pick<Delivery, 'lastResult'>) =>
 const formatDuration = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
 
 /** The request, and the result of the last attempt. */
-function DeliveryDetails({ projectId, webhookId, url, item }: DeliveriesProps & { readonly item: Delivery }) {
+function DeliveryDetails({ projectId, webhookId, url, item }: DeliveryProps) {
   const { id, lastAttemptAt, lastResult, lastDurationMs } = item;
   const query = useQuery(deliveryQuery(projectId, webhookId, id));
   return (

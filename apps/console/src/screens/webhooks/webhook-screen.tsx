@@ -1,8 +1,9 @@
 import { webhookLabel } from '@config-guardian/values';
-import { Button } from '@mantine/core';
+import { Alert, Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useParams } from '@tanstack/react-router';
+import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { Dialog } from '../../ui/dialog';
 import { api, dataOf } from '../../api/client';
@@ -18,39 +19,55 @@ import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
 import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
-import { RelativeTime } from '../../ui/relative-time';
+import { ClockTime, RelativeTime } from '../../ui/relative-time';
 import { SecretReveal } from './create-webhook';
 import { toRestorableWebhook } from './deleted-webhook';
-import { Deliveries } from './deliveries';
+import { Deliveries, describeQueued } from './deliveries';
 import { describeTriggers } from './event-labels';
 import { WebhookState } from './webhook-state';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';
 
+type RotatedWebhook = ApiSchemas['RotatedWebhookSecretDto'];
+
 export function WebhookScreen() {
   const { projectId, webhookId } = useParams({ from: '/projects/$projectId/webhooks/$webhookId' });
   const query = useQuery(webhookQuery(projectId, webhookId));
-  if (hasCode(query.error, 'webhook-not-found'))
-    return (
-      <Empty isPage icon="webhooks" title="Webhook not found">
-        <TextLink to="/projects/$projectId/webhooks" params={{ projectId }}>
-          All webhooks
-        </TextLink>
-      </Empty>
-    );
+  // The secret is shown only once, so its dialog must outlive the webhook's data.
+  const [rotated, setRotated] = useState<RotatedWebhook>();
+  const closeSecret = (): void => setRotated(undefined);
   return (
-    <QueryView query={query} height={200}>
-      {(current) => <WebhookDetails projectId={projectId} current={current} />}
-    </QueryView>
+    <>
+      {hasCode(query.error, 'webhook-not-found') ? (
+        <Empty isPage icon="webhooks" title="Webhook not found">
+          <TextLink to="/projects/$projectId/webhooks" params={{ projectId }}>
+            All webhooks
+          </TextLink>
+        </Empty>
+      ) : (
+        <QueryView query={query} height={200}>
+          {(current) => <WebhookDetails current={current} onRotated={setRotated} />}
+        </QueryView>
+      )}
+      <Dialog size="lg" opened={rotated !== undefined} onClose={closeSecret} title="New signing secret" showsCredential>
+        <SecretReveal secret={rotated?.secret} onDone={closeSecret} />
+      </Dialog>
+    </>
   );
 }
 
-function WebhookDetails({ projectId, current }: { projectId: string; current: ApiSchemas['WebhookDto'] }) {
+interface WebhookProps {
+  readonly current: ApiSchemas['WebhookDto'];
+  readonly onRotated: (rotated: RotatedWebhook) => void;
+}
+
+function WebhookDetails({ current, onRotated }: WebhookProps) {
   const { id: webhookId, description, events, enabled, failingSince, includeEnvironments } = current;
+  const { projectId, retryAfter, previousSecretUntil } = current;
   const url = webhookLabel(current);
   const [isEditing, editDialog] = useDisclosure();
   const [isDeleting, deleteDialog] = useDisclosure();
-  const { setEnabled, sendTestEvent, rotateSecret, remove } = useWebhookActions(projectId, current);
+  const { setEnabled, sendTestEvent, rotateSecret, remove } = useWebhookActions({ current, onRotated });
   return (
     <Screen
       title={url}
@@ -68,7 +85,7 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
             </div>
           )}
           <WebhookState webhook={current} />
-          {failingSince && (
+          {failingSince && !retryAfter && (
             <>
               {' '}
               since <RelativeTime time={failingSince} />
@@ -100,7 +117,21 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
         </>
       }
     >
-      <Deliveries projectId={projectId} webhookId={webhookId} url={url} />
+      {retryAfter && (
+        <Alert color="orange" role="status">
+          The receiver asked for a pause with Retry-After. No events or redeliveries are sent until{' '}
+          <ClockTime time={retryAfter} />.
+          <Button display="block" mt="xs" size="xs" variant="default" onClick={() => setEnabled.mutate(true)}>
+            Resume now
+          </Button>
+        </Alert>
+      )}
+      {previousSecretUntil && (
+        <p className="hint">
+          The old secret stays valid until <ClockTime time={previousSecretUntil} />. Deliveries are signed with both.
+        </p>
+      )}
+      <Deliveries projectId={projectId} webhookId={webhookId} url={url} isOnHold={retryAfter !== undefined} />
       {isDeleting && (
         <DeletionDialog
           kind="other"
@@ -116,22 +147,12 @@ function WebhookDetails({ projectId, current }: { projectId: string; current: Ap
         </DeletionDialog>
       )}
       {isEditing && <EditWebhook webhook={current} onClose={editDialog.close} />}
-      <Dialog
-        size="lg"
-        opened={rotateSecret.data !== undefined}
-        onClose={rotateSecret.reset}
-        title="New signing secret"
-
-        showsCredential
-      >
-        <SecretReveal secret={rotateSecret.data?.secret} onDone={rotateSecret.reset} />
-      </Dialog>
     </Screen>
   );
 }
 
-function useWebhookActions(projectId: string, current: ApiSchemas['WebhookDto']) {
-  const webhookId = current.id;
+function useWebhookActions({ current, onRotated }: WebhookProps) {
+  const { projectId, id: webhookId } = current;
   const navigate = useNavigate();
   const path = { projectId, webhookId };
   const affectedQueryKeys = [
@@ -150,12 +171,12 @@ function useWebhookActions(projectId: string, current: ApiSchemas['WebhookDto'])
     (_input: undefined, header) => dataOf(api.POST(`${route}/test`, { params: { path, header } })),
     {
       invalidates: affectedQueryKeys,
-      successMessage: () => 'Test event queued.',
+      successMessage: () => describeQueued('Test event', current.retryAfter !== undefined),
     },
   );
   const rotateSecret = useChange(
     (_input: undefined, header) => dataOf(api.POST(`${route}/rotate-secret`, { params: { path, header } })),
-    { invalidates: affectedQueryKeys },
+    { invalidates: affectedQueryKeys, onDone: onRotated },
   );
   const remove = useChange((_input: undefined, header) => dataOf(api.DELETE(route, { params: { path, header } })), {
     invalidates: [],

@@ -91,6 +91,11 @@ export class DeliveryQueue {
     return this.#failingSince !== null;
   }
 
+  /** Whether the webhook has started or stopped failing since its progress was last recorded. */
+  get hasNewStatus(): boolean {
+    return this.isFailing !== (this.#recorded.failingSince !== null);
+  }
+
   /** Whether there is an unrecorded pause that the next leader needs to know about. */
   get hasNewPause(): boolean {
     const { pausedUntil } = this.#recorded;

@@ -123,6 +123,24 @@ describe('WebhookSender', () => {
     expect(machine.state.of(webhookSenders).get('hook')).toMatchObject({ position: index });
   });
 
+  it('records within two seconds that a webhook has started or stopped failing', async () => {
+    const machine = aMachineWithMembers(webhooksFeature);
+    machine.run(createWebhook, aHook('hook'), asAdam);
+    let result = '200';
+    const { change, round } = aSender(machine, () => Promise.resolve({ result }));
+    const clock = jest.spyOn(performance, 'now').mockReturnValue(0);
+    const recordedFailures = [];
+    for (result of ['200', '500', '200']) {
+      change(1);
+      await round();
+      clock.mockReturnValue(performance.now() + 2_000);
+      await round();
+      recordedFailures.push(machine.state.of(webhookSenders).get('hook')?.failingSince);
+    }
+    clock.mockRestore();
+    expect(recordedFailures).toEqual([null, expect.any(String), null]);
+  });
+
   it('records a Retry-After pause immediately, for the next leader', async () => {
     const machine = aMachineWithMembers(webhooksFeature);
     machine.run(createWebhook, aHook('hook'), asAdam);

@@ -26,6 +26,8 @@ import { deliveriesOf, pauseOf } from './webhook.rules';
 import { webhookDeliveries, webhookSenders, webhooks } from './webhooks.table';
 
 const recordIntervalMs = 10_000;
+/** Users see a webhook's recorded status. The interval limits the log entries of a receiver that fails intermittently. */
+const statusIntervalMs = 2_000;
 /** Webhooks per progress command. Each may add a hundred or more deliveries, and a command is limited to 5 MiB. */
 const maxWebhooksPerCommand = 50;
 
@@ -188,9 +190,11 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
 
   async #recordProgress(): Promise<void> {
     const now = performance.now();
-    const isUrgent = [...this.#queues.values()].some(({ hasNewPause }) => hasNewPause);
-    if (now - this.#recordedAt < recordIntervalMs && !isUrgent) return;
-    const updates = [...this.#queues.values()].flatMap((queue) => {
+    const queues = [...this.#queues.values()];
+    const isUrgent = queues.some(({ hasNewPause }) => hasNewPause);
+    const intervalMs = queues.some(({ hasNewStatus }) => hasNewStatus) ? statusIntervalMs : recordIntervalMs;
+    if (now - this.#recordedAt < intervalMs && !isUrgent) return;
+    const updates = queues.flatMap((queue) => {
       const progress = queue.progress();
       return progress ? [{ queue, progress }] : [];
     });

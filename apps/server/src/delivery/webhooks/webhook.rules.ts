@@ -43,6 +43,9 @@ export interface WebhookView extends Omit<WebhookRow, 'events' | 'disabledReason
   /** `restored`: the webhook came from a backup, which contains no secrets. */
   readonly disabledReason: DisabledReason | 'restored' | null;
   readonly failingSince: string | null;
+  /** These two depend on the time, so `viewOf` leaves them out. */
+  readonly retryAfter?: string;
+  readonly previousSecretUntil?: string | null;
 }
 
 export function viewOf(state: StateView, row: WebhookRow): WebhookView {
@@ -61,9 +64,16 @@ export function viewOf(state: StateView, row: WebhookRow): WebhookView {
   };
 }
 
-/** The ETag includes `failingSince`, which changes without updating the webhook row. */
-export const webhookEtag = ({ modIndex, failingSince }: Pick<WebhookView, 'modIndex' | 'failingSince'>): string =>
-  etagOf(modIndex, failingSince && Date.parse(failingSince));
+/** The ETag includes the times that change without an update of the webhook row. */
+export function webhookEtag({
+  modIndex,
+  failingSince,
+  retryAfter,
+  previousSecretUntil,
+}: Pick<WebhookView, 'modIndex' | 'failingSince' | 'retryAfter' | 'previousSecretUntil'>): string {
+  const times = [failingSince, retryAfter, previousSecretUntil].flatMap((time) => (time ? Date.parse(time) : []));
+  return etagOf(modIndex, times.join('_') || null);
+}
 
 /** Treats another project's webhook as missing, so that IDs reveal nothing. */
 export function requireWebhook(state: StateView, projectId: string, webhookId: string): WebhookEntity {

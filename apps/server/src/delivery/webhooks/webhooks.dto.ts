@@ -1,5 +1,5 @@
 import { applyDecorators } from '@nestjs/common';
-import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional, OmitType } from '@nestjs/swagger';
 import {
   ArrayMaxSize,
   ArrayNotEmpty,
@@ -180,6 +180,23 @@ export class WebhookDto extends RestorableDto {
     description: 'The time of the first failure since the last successful delivery.',
   })
   readonly failingSince: string | null;
+
+  @ApiPropertyOptional({
+    format: 'date-time',
+    example: '2026-01-31T13:00:00.000Z',
+    description:
+      "Present while the receiver's `Retry-After` holds back all deliveries, including redeliveries and test " +
+      'events. Any update of the webhook ends the hold.',
+  })
+  readonly retryAfter?: string;
+
+  @ApiPropertyOptional({
+    type: String,
+    format: 'date-time',
+    example: '2026-02-01T12:00:00.000Z',
+    description: 'Present while messages are also signed with the secret that the last rotation replaced.',
+  })
+  readonly previousSecretUntil?: string | null;
 }
 
 export class CreatedWebhookDto extends WebhookDto {
@@ -187,7 +204,7 @@ export class CreatedWebhookDto extends WebhookDto {
   readonly secret?: string;
 }
 
-export class RotatedWebhookSecretDto extends CreatedWebhookDto {
+export class RotatedWebhookSecretDto extends OmitType(CreatedWebhookDto, ['previousSecretUntil']) {
   @ApiProperty({
     type: String,
     format: 'date-time',

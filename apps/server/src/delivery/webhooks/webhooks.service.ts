@@ -25,7 +25,7 @@ import { WebhookTargets } from './webhook-targets';
 import { WebhookUrls } from './webhook-urls';
 import type { WebhookEntity } from './webhook.entity';
 import type { WebhookRow, WebhookView } from './webhook.rules';
-import { requireWebhook, defaultEventTypes, viewOf, webhookEtag } from './webhook.rules';
+import { requireWebhook, defaultEventTypes, pauseOf, viewOf, webhookEtag } from './webhook.rules';
 import type {
   CreatedWebhookDto,
   CreateWebhookDto,
@@ -33,7 +33,7 @@ import type {
   RotatedWebhookSecretDto,
   UpdateWebhookDto,
 } from './webhooks.dto';
-import { webhooks } from './webhooks.table';
+import { webhooks, webhookSenders } from './webhooks.table';
 
 /** Creates, reads, updates and deletes webhooks. `WebhookSender` delivers their events. */
 @Injectable()
@@ -132,7 +132,15 @@ export class WebhooksService {
   }
 
   #view(webhook: WebhookRow): WebhookView {
-    return { ...viewOf(this.consensus.state, webhook), url: this.urls.toDisplayUrl(webhook) };
+    const { state, now } = this.consensus;
+    const view = viewOf(state, webhook);
+    const ifAhead = (time: string | null | undefined) => (time && Date.parse(time) > now ? time : undefined);
+    return {
+      ...view,
+      url: this.urls.toDisplayUrl(webhook),
+      retryAfter: view.enabled ? ifAhead(pauseOf(state, webhook.id)) : undefined,
+      previousSecretUntil: ifAhead(state.of(webhookSenders).get(webhook.id)?.previousSecretUntil),
+    };
   }
 
   /** Validates an updated URL and returns it in its stored form. */
@@ -168,6 +176,6 @@ export class WebhooksService {
   #etag(webhookId: string): string | undefined {
     const { state } = this.consensus;
     const webhook = state.of(webhooks).get(webhookId);
-    return webhook && webhookEtag(viewOf(state, webhook));
+    return webhook && webhookEtag(this.#view(webhook));
   }
 }
