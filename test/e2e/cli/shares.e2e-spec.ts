@@ -81,7 +81,10 @@ it("warns that keeping a copy makes the owner's temporary value permanent", asyn
     await shell.cg('link', 'add', 'kafka', owner.name);
     return shell.cg('link', 'remove', 'kafka', '--keep');
   };
-  expect(await linkAndKeep()).toMatchObject({ code: 0, err: like(/^.* now has its own kafka.*\n$/) });
+  expect(await linkAndKeep()).toMatchObject({
+    code: 0,
+    err: like(/^.* now has its own kafka.*schema is now any-json.\n$/),
+  });
   await shell.cg('delete', 'kafka', '--yes');
   await inOwner('set', 'kafka#/broker', 'standby', '--until', '+1h');
   expect(await linkAndKeep()).toMatchObject({ code: 0, err: like(/Warning: .* temporary value .* now permanent/) });

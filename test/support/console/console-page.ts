@@ -103,6 +103,24 @@ export class ConsoleUser {
     await goTo(path);
   }
 
+  /** Keeps the page from noticing changes made elsewhere, until the returned function is called. */
+  async pauseFollowing(): Promise<() => Promise<void>> {
+    const poll = '**/v1/auth/me';
+    const held = Promise.withResolvers<void>();
+    const resumed = Promise.withResolvers<void>();
+    await this.page.route(poll, async (route) => {
+      held.resolve();
+      await resumed.promise;
+      // The page may have cancelled the request.
+      await route.continue().catch(() => undefined);
+    });
+    await held.promise;
+    return () => {
+      resumed.resolve();
+      return this.page.unrouteAll({ behavior: 'wait' });
+    };
+  }
+
   /** The accessibility violations that axe finds, of any impact. */
   async a11yViolations(page = this.page): Promise<readonly string[]> {
     // Dialogs and menus are transparent for their first two frames.

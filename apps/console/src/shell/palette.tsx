@@ -205,14 +205,14 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
     ...items
       .toSorted((a, b) => rank(a) - rank(b))
       .slice(0, maxConfigs)
-      .map(({ projectId, key, matches = [] }): Result => {
+      .map(({ projectId, key, matches = [], moreMatches }): Result => {
         const projectInfo = projectInfos.get(projectId);
         return {
           id: `${projectId} ${key}`,
           icon: 'configs',
           text: <UserText isCode>{key}</UserText>,
           context: projectInfo && <QualifiedName info={projectInfo} />,
-          values: matches.length > 0 && <SearchMatches values={matches} words={words} />,
+          values: matches.length > 0 && <SearchMatches values={matches} moreCount={moreMatches} words={words} />,
           open: () => navigate({ to: '/projects/$projectId/configs/$key', params: { projectId, key } }),
         };
       }),

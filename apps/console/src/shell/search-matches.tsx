@@ -20,13 +20,14 @@ export function Highlighted({ text, words }: { text: string; words: readonly str
 
 interface SearchMatchesProps {
   readonly values: NonNullable<ApiSchemas['FoundConfigDto']['matches']>;
+  readonly moreCount?: number | undefined;
   readonly words: readonly string[];
 }
 
 const displayPath = (pointer: string): string => formatPointer(pointer.replace(referenceSuffix, ''));
 
 /** The values of a config that match the search. */
-export const SearchMatches = ({ values, words }: SearchMatchesProps) => (
+export const SearchMatches = ({ values, moreCount, words }: SearchMatchesProps) => (
   <div className="values">
     {values.map(({ pointer, text }) => (
       <div key={pointer}>
@@ -34,5 +35,6 @@ export const SearchMatches = ({ values, words }: SearchMatchesProps) => (
         <UserText isCode>{Highlighted({ text, words })}</UserText>
       </div>
     ))}
+    {moreCount !== undefined && <div>and {moreCount} more</div>}
   </div>
 );

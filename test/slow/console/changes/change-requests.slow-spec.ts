@@ -1,13 +1,10 @@
-import type { Browser, Page } from 'playwright-core';
+import type { Browser } from 'playwright-core';
 import { ConsoleUser, field } from '../../../support/console/console-page';
 import { describeConsole, setUpBrowser } from '../../../support/console/console-suite';
 import { eventually } from '../../../support/common/eventually';
 import type { TestProject, World } from '../../../support/node/world';
 
 const key = 'checkout';
-/** The page polls every 15 seconds. Skip ahead to the next poll. */
-const advanceToNextPoll = (page: Page): Promise<void> => page.clock.fastForward(15_000);
-
 describeConsole('a change request in the console', () => {
   let world: World;
   let browser: Browser;
@@ -30,7 +27,6 @@ describeConsole('a change request in the console', () => {
   const anEditor = async (path: string, width = 1280): Promise<ConsoleUser> => {
     const user = await ConsoleUser.with(browser, world.url, { width });
     users.push(user);
-    await user.page.clock.install();
     await user.signIn(await world.aMember(project, 'editor'), path);
     return user;
   };
@@ -61,7 +57,6 @@ describeConsole('a change request in the console', () => {
     await phone.getByRole('dialog').getByRole('button', { name: 'Reject' }).click();
     await phone.getByText('Rejected: It is taken.').waitFor();
 
-    await advanceToNextPoll(page);
     await page.getByText('Rejected: It is taken.').waitFor();
     await page.getByText(/^Requested by you, rejected by user/).waitFor();
     await page.getByRole('button', { name: 'Edit' }).click();
@@ -75,13 +70,11 @@ describeConsole('a change request in the console', () => {
     await page.getByText('Saved. The change request needs to be approved again.').waitFor();
 
     // A reviewer who saw the earlier content has to review the edit first.
-    await advanceToNextPoll(phone);
     await phone.getByRole('button', { name: 'I have reviewed it' }).click();
     await phone.getByText('port 8080 → 8082').waitFor();
     await phone.getByRole('button', { name: 'Approve and publish' }).click();
     await phone.getByText('Change request approved and published').waitFor();
 
-    await advanceToNextPoll(page);
     expect(await currentPort()).toBe(8082);
     await page.getByRole('button', { name: 'Undo' }).click();
     await page.getByRole('dialog').getByText('port 8082 → 8080').waitFor();

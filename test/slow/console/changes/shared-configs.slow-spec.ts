@@ -97,7 +97,7 @@ describeConsole('shared configs in the console', () => {
     const admin = await world.aMember(consumer, 'admin');
     const { user, see, press } = await signIn(admin, `/projects/${consumer.id}/shared-configs`);
     await press(`Unlink ${key} of ${owner.name}`);
-    await see('Services get the same value');
+    await see('The owner’s schema no longer applies');
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     await press('Unlink and keep');
     await see('not linked yet');

@@ -1,11 +1,11 @@
-import type { Page } from 'playwright-core';
-import type { ConsoleUser } from '../../../support/console/console-page';
-import { field } from '../../../support/console/console-page';
+import type { Browser, Page } from 'playwright-core';
+import { ConsoleUser, field } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
 import type { TestProject, World } from '../../../support/node/world';
 
 describeConsole('the table of values by environment', () => {
   let world: World;
+  let browser: Browser;
   let user: ConsoleUser;
   let page: Page;
   let base: TestProject;
@@ -25,7 +25,7 @@ describeConsole('the table of values by environment', () => {
   const express = (environment: string, checked: boolean) =>
     page.getByRole('switch', { name: `checkout › express in ${environment}`, checked });
 
-  setUpConsole((setup) => ({ world, user, page } = setup));
+  setUpConsole((setup) => ({ world, browser, user, page } = setup));
   beforeEach(async () => {
     base = await world.aProject();
     const schema = await world.aSchema({ properties: { timeout: { type: 'number', minimum: 1 } } });
@@ -58,9 +58,11 @@ describeConsole('the table of values by environment', () => {
         (response) => response.url().endsWith('/v1/changesets') && String(response.request().postData()).includes(text),
       );
     await Promise.all([dryRunWith('timeout'), button('Review drafts').click()]);
+    const resumeFollowing = await user.pauseFollowing();
     await update(staging, { host: 'theirs' });
     await Promise.all([dryRunWith('theirs'), button('Request approval').click()]);
     await page.getByText('Some configs changed after you opened this preview').waitFor();
+    await resumeFollowing();
     await button('Request approval').click();
     await page.getByRole('link', { name: 'View change request' }).waitFor();
   });
@@ -73,6 +75,31 @@ describeConsole('the table of values by environment', () => {
     await page.keyboard.type('yes\n');
     await page.getByText('Enter true or false').waitFor();
     await page.keyboard.press('Escape');
+  });
+
+  it("follows others' changes and the user's role, and keeps typed input and drafts", async () => {
+    const member = await world.aMember(staging, 'editor');
+    const visitor = await ConsoleUser.with(browser, world.url);
+    const { page: tab } = visitor;
+    const cell = (name: string, value: unknown) =>
+      tab.getByRole('button', { name: new RegExp(`^Edit checkout › ${name}.*: ${String(value)}$`) });
+    await visitor.signIn(member, `/projects/${staging.id}/configs`);
+    await cell('timeout', 5).click();
+    await tab.keyboard.type('7');
+    await update(staging, { host: 'theirs' });
+    await cell('host', 'theirs').waitFor();
+    await tab.keyboard.type('8\n');
+    await cell('timeout', 78).waitFor();
+
+    const rolesPath = `/v1/projects/${staging.id}/roles`;
+    await world.asAdmin('patch', `${rolesPath}/${member.userId}`).send({ role: 'viewer' }).expect(200);
+    await cell('host', 'theirs').waitFor({ state: 'detached' });
+    await world.asAdmin('delete', `${rolesPath}/${member.userId}`).expect(204);
+    await tab.getByText('Project not found').waitFor();
+    expect(await tab.getByRole('main').innerText()).not.toMatch(/checkout|theirs/);
+    await world.asAdmin('post', rolesPath).send({ userId: member.userId, role: 'editor' }).expect(201);
+    await cell('timeout', 78).waitFor();
+    await visitor.close();
   });
 
   it("edits by keyboard, keeps others' changes, shares drafts with the editor, and publishes them together", async () => {

@@ -95,9 +95,15 @@ describeConsole('the web console', () => {
     expect(user.browserErrors).toEqual([]);
   });
 
-  it('keeps the draft while others publish and delete the config', async () => {
+  it('keeps the draft while others change the schema, and publish and delete the config', async () => {
     const { page } = user;
     await user.open(path);
+    await field(page, 'Port').fill('70000');
+    const portError = page.getByText(/must be .*65,?535/);
+    await portError.first().waitFor();
+    const content = { ...jsonSchema, properties: { ...jsonSchema.properties, port: { type: 'integer' } } };
+    await world.asAdmin('put', `/v1/schemas/${schemaId}`).send({ content, expectedVersion: 1 }).expect(200);
+    await portError.first().waitFor({ state: 'detached' });
     await field(page, 'host').fill('typed');
     await page.reload();
     await field(page, 'host').focus();

@@ -71,7 +71,7 @@ const removeCommand = (): Command =>
     'cg link remove kafka -p checkout/production --yes --emergency "Checkout no longer uses Kafka"',
   ])
     .argument('<key>', 'Config key')
-    .option('--keep', "Make the copy this project's own config, with its secrets. Services get the same value")
+    .option('--keep', "Make the copy this project's own config, with its secrets but without its schema")
     .option('--yes', 'Confirm the deletion of a copy that is in use, or unlinking in all environments')
     .option('--emergency <reason>', 'Unlink in a protected project. The change is flagged for review')
     .action(
@@ -88,7 +88,7 @@ const removeCommand = (): Command =>
         for (const { owner, consumer } of removed)
           out.message(
             options.keep
-              ? `${consumer.label} now has its own ${key}, with the same value. Changes and rotations in ${owner.label} no longer reach it.`
+              ? `${consumer.label} now has its own ${key}, with the same value. Changes and rotations in ${owner.label} no longer reach it, and its schema is now any-json.`
               : `Deleted ${key} from ${consumer.label}. ${owner.label} still shares it.`,
           );
         const keptIds = new Set(options.keep ? removed.map(({ consumer }) => consumer.id) : []);

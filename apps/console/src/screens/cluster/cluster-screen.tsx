@@ -1,9 +1,12 @@
 import { Alert, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { formatCount, nodeHealthOf } from '@config-guardian/values';
+import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { polled } from '../../api/freshness';
+import { health as nodeHealth } from '../../api/node-health';
 import { cluster, currentUserQuery } from '../../api/queries';
+import { useSubject } from '../../api/subject';
 import { useChange } from '../../ui/use-change';
 import { QueryView } from '../../ui/query-view';
 import { ConfirmButton } from '../../ui/confirm-button';
@@ -12,24 +15,26 @@ import { StatusBadge } from '../../ui/status-badge';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
+function describeConnection({ nodeId, leaderId, members }: ApiSchemas['ClusterDto'], isStale: boolean): string {
+  if (isStale)
+    return `${nodeId} is not reporting the state of the cluster. To check it, open the console on another node.`;
+  if (leaderId === null)
+    return `Connected to ${nodeId}, which has no leader and cannot accept writes. If this persists, check the other nodes, or their PostgreSQL if they share one. This list may be incomplete.`;
+  return `Connected to ${nodeId}. Leader: ${leaderId === nodeId ? 'this node' : leaderId}. The cluster has ${formatCount(members.length, 'node')}.`;
+}
+
 export function ClusterScreen() {
   const clusterQuery = useQuery({ ...cluster(), ...polled('fast') });
-  const { data } = clusterQuery;
+  const { data, failureReason } = clusterQuery;
+  // The last response says nothing about the nodes once the node that sent it stops responding.
+  const isStale = useSubject(nodeHealth).status === 'unreachable' || failureReason !== null;
   const { data: currentUser } = useQuery(currentUserQuery());
   const transferLeadership = useChange(
     (to: string, header) => dataOf(api.POST('/v1/cluster/leader/transfer', { params: { header }, body: { to } })),
     { invalidates: [['cluster']], successMessage: ({ leaderId }) => `${leaderId ?? 'No node'} is now the leader.` },
   );
   return (
-    <Screen
-      title="Cluster"
-      subtitle={
-        data &&
-        (data.leaderId === null
-          ? `Connected to ${data.nodeId}, which has no leader and cannot accept writes. If this persists, check the other nodes, or their PostgreSQL if they share one. This list may be incomplete.`
-          : `Connected to ${data.nodeId}. Leader: ${data.leaderId === data.nodeId ? 'this node' : data.leaderId}. The cluster has ${formatCount(data.members.length, 'node')}.`)
-      }
-    >
+    <Screen title="Cluster" subtitle={data && describeConnection(data, isStale)}>
       {[data?.clockWarning, data?.promotionWarning].filter(Boolean).map((warning) => (
         <Alert key={warning} color="orange" mb="md">
           {warning}
@@ -39,7 +44,9 @@ export function ClusterScreen() {
         {({ members, commitIndex, nodeId, leaderId }) => (
           <Table columns={['Node', 'Role', 'Status', 'Version']} hasActions>
             {members.map(({ id, role, isLeader, matchIndex, lastContactMs, version, apiAddress, encryption }) => {
-              const health = nodeHealthOf({ matchIndex, lastContactMs, encryption }, { leaderId, commitIndex });
+              const health = isStale
+                ? 'unknown'
+                : nodeHealthOf({ matchIndex, lastContactMs, encryption }, { leaderId, commitIndex });
               const isDown = health === 'unreachable' || health === 'cannot decrypt';
               const canLead = health !== 'unknown' && !isDown && role === 'voter';
               const lag = `${(commitIndex - (matchIndex ?? 0)).toLocaleString('en')} entries behind`;
@@ -54,10 +61,10 @@ export function ClusterScreen() {
                     </div>
                   </td>
                   <td className="col-narrow">
-                    <span className="tag">{isLeader ? 'leader' : role}</span>
+                    <span className="tag">{isLeader && !isStale ? 'leader' : role}</span>
                   </td>
                   <td>
-                    {leaderId === null && id === nodeId ? (
+                    {leaderId === null && id === nodeId && !isStale ? (
                       <StatusBadge tone="red">no leader</StatusBadge>
                     ) : (
                       <StatusBadge tone={isDown ? 'red' : health === 'healthy' ? 'green' : 'orange'}>

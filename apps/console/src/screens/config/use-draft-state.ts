@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { checkAgainstSchema, checkConfig } from '../../api/content-check';
+import { schemaBundleQuery } from '../../editing/schema/schema-bundle';
 import { secretsQuery } from '../../editing/secret-inputs/secrets';
 import { Subject, useSubject } from '../../api/subject';
 import type { EditSession } from '../../editing/document/edit-session';
@@ -14,7 +15,7 @@ import { useIsPlainData } from '../../ui/plain-data-context';
 
 /** The state of the draft: its changes, its errors, and whether a newer version has been published. */
 export function useDraftState(
-  current: Pick<ApiSchemas['ConfigDto'], 'projectId' | 'key' | 'version' | 'content'>,
+  current: Pick<ApiSchemas['ConfigDto'], 'projectId' | 'key' | 'version' | 'content'> & { readonly schemaId?: string },
   editSession: EditSession,
   /** Validate against this schema instead of the config's current one. */
   schemaId?: string,
@@ -27,14 +28,16 @@ export function useDraftState(
   const changes = useMemo(() => editSession.changes(), [editSession, view, base]);
   useEffect(() => editSession.autosave(), [editSession]);
 
-  // Revalidate when the set of secrets changes, e.g. when a missing one is created.
+  // Revalidate when the schema or the set of secrets changes, e.g. when a missing secret is created.
+  const usedSchemaId = schemaId ?? current.schemaId ?? '';
+  const { data: bundle } = useQuery({ ...schemaBundleQuery(usedSchemaId), enabled: usedSchemaId !== '' });
   const { data: projectSecrets = [] } = useQuery(secretsQuery(projectId));
   const secretNames = projectSecrets.map(({ name }) => name).join();
   const isPlainData = useIsPlainData();
   const check = useMemo(
     () => (schemaId === undefined ? checkConfig(projectId, key) : checkAgainstSchema(schemaId, isPlainData)),
-    // oxlint-disable-next-line react/exhaustive-deps -- `secretNames` creates a new `check`, which triggers revalidation.
-    [projectId, key, schemaId, isPlainData, secretNames],
+    // oxlint-disable-next-line react/exhaustive-deps -- `secretNames` and `bundle` create a new `check`, which triggers revalidation.
+    [projectId, key, schemaId, isPlainData, secretNames, bundle],
   );
   const validation = useValidation(root && changes && changes.length > 0 ? view.text : undefined, check);
   // Keep the previous errors until the new text is validated, so that they do not flicker on every keystroke.

@@ -9,6 +9,7 @@ import { hasCode } from '../../api/problem';
 import { queryClient, schemaQuery, schemaVersionQuery, schemaVersionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { useChange } from '../../ui/use-change';
+import { useAllDrafts } from '../../editing/document/drafts';
 import type { EditSession } from '../../editing/document/edit-session';
 import { toBaseVersion } from '../../editing/document/edit-session';
 import { schemaBundleQuery } from '../../editing/schema/schema-bundle';
@@ -50,10 +51,10 @@ export function SchemaScreen() {
 
 function SchemaLoader({ schemaId }: { schemaId: string }) {
   const { data, error, refetch } = useQuery(schemaQuery(schemaId));
-  const { editSession, draft, ...session } = useEditSession({ kind: 'schema', schemaId }, data, (version) =>
+  const { editSession, ...session } = useEditSession({ kind: 'schema', schemaId }, data, (version) =>
     queryClient.fetchQuery(schemaVersionQuery(schemaId, version)),
   );
-  const orphanedDraft = draft && <OrphanedDraft draft={draft} onDiscard={session.discardDraft} />;
+  const orphanedDraft = <SchemaDraft schemaId={schemaId} onDiscard={session.discardDraft} />;
   if (data && editSession) return <Editor current={data} editSession={editSession} />;
   if (hasCode(error, 'schema-not-found'))
     return (
@@ -70,6 +71,12 @@ function SchemaLoader({ schemaId }: { schemaId: string }) {
       {orphanedDraft}
     </>
   );
+}
+
+/** Reads the stored draft, because the schema can be deleted while it is being edited. */
+function SchemaDraft({ schemaId, onDiscard }: { readonly schemaId: string; readonly onDiscard: () => void }) {
+  const draft = useAllDrafts().find((each) => each.kind === 'schema' && each.schemaId === schemaId);
+  return draft && <OrphanedDraft draft={draft} onDiscard={onDiscard} />;
 }
 
 interface EditorProps {

@@ -52,7 +52,7 @@ export function SearchScreen() {
               </Empty>
             ) : (
               <Table columns={['Config', 'Matches', 'Project']}>
-                {items.map(({ projectId, key, matches = [] }) => {
+                {items.map(({ projectId, key, matches = [], moreMatches }) => {
                   const projectInfo = projectInfos.get(projectId);
                   return (
                     <tr key={`${projectId} ${key}`}>
@@ -67,7 +67,7 @@ export function SearchScreen() {
                         </TextLink>
                       </td>
                       <td className="col-wide">
-                        {matches.length > 0 && <SearchMatches values={matches} words={words} />}
+                        {matches.length > 0 && <SearchMatches values={matches} moreCount={moreMatches} words={words} />}
                       </td>
                       <td>{projectInfo && <QualifiedName info={projectInfo} />}</td>
                     </tr>

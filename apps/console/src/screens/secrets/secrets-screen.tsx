@@ -23,7 +23,7 @@ import { PublishTarget } from '../../editing/publishing/connected-instances';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
-import { RelativeTime } from '../../ui/relative-time';
+import { ClockTime, RelativeTime } from '../../ui/relative-time';
 import { notifyRejection } from '../../editing/publishing/request-notices';
 import { PublishButton } from '../../editing/publishing/publish-button';
 import { reportPublished } from '../../editing/publishing/pending-restarts';
@@ -191,6 +191,11 @@ function SecretRow({ secret, missingIn, canEdit, onRotate }: SecretRowProps) {
       <td data-label="Updated by" className="who">
         <Person id={updatedBy} name={updatedByName} />, <RelativeTime time={updatedAt} />
         {version > 1 && <div className="aside">version {version}</div>}
+        {secret.undoableUntil && (
+          <div className="aside">
+            previous value kept until <ClockTime time={secret.undoableUntil} />
+          </div>
+        )}
       </td>
       <td className="col-narrow">
         {canEdit && (

@@ -29,9 +29,10 @@ export async function shareAndLink(key: string, target: ShareTarget): Promise<Sh
   const { sourceProjectId, consumerId, consumerName, canLink } = target;
   try {
     const path = { projectId: sourceProjectId, key, consumerId };
-    await retryWrite((header) =>
+    const { isLinked } = await retryWrite((header) =>
       dataOf(api.PUT('/v1/projects/{projectId}/shares/{key}/{consumerId}', { params: { path, header } })),
     );
+    if (isLinked) return { consumerName, state: 'linked' };
   } catch (error) {
     return { consumerName, state: 'failed', reason: messageOf(error) };
   }

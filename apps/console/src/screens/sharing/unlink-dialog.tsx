@@ -54,7 +54,8 @@ export function UnlinkDialog({ projectId, link: { key, source, until }, onClose 
       {keeps ? (
         <p>
           Services get the same value, and its secrets are copied to this project. You can then change it or roll it
-          back. Changes and rotations in <ProjectName {...source} /> no longer arrive.
+          back. Changes and rotations in <ProjectName {...source} /> no longer arrive. The owner’s schema no longer
+          applies, so the config accepts any JSON until you choose another schema.
         </p>
       ) : (
         <CopyReaders {...readers} />

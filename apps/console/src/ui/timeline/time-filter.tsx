@@ -67,6 +67,11 @@ function BoundField({ label, value, onChange }: FilterInputProps & { readonly la
   );
 }
 
+function combine(dayText: string, timeText: string): string | undefined {
+  const time = parseClockTime(timeText);
+  return time && `${dayText}T${time}`;
+}
+
 /** A clock time is enough. The day and the margin appear once it is entered. */
 function AroundFields({ search, onChange }: TimeFilterProps) {
   const { around, within } = search;
@@ -74,16 +79,25 @@ function AroundFields({ search, onChange }: TimeFilterProps) {
   const [day, setDay] = useSyncedText(appliedDay);
   const [text, setText] = useSyncedText(appliedTime);
   const [isTyping, setIsTyping] = useState(false);
-  const combine = (dayText: string, timeText: string): string | undefined => {
-    const time = parseClockTime(timeText);
-    return time && `${around ? dayText : latestDayOf(time)}T${time}`;
-  };
+  const [guessedDay, setGuessedDay] = useState<string>();
   const update = (dayText: string, timeText: string): void => {
     setDay(dayText);
     setText(timeText);
     const instant = fromDateTimeField(combine(dayText, timeText) ?? '');
     if (instant) onChange({ around: instant, within });
     else if (timeText === '' && around) onChange({});
+  };
+  /** The day follows the time, unless the user or a link has chosen it. */
+  const changeTime = (timeText: string): void => {
+    const time = parseClockTime(timeText);
+    if (!time || (around && day !== guessedDay)) return update(day, timeText);
+    const guess = latestDayOf(time);
+    setGuessedDay(guess);
+    update(guess, timeText);
+  };
+  const changeDay = (dayText: string): void => {
+    setGuessedDay(undefined);
+    update(dayText, text);
   };
   const value = combine(day, text);
   return (
@@ -96,7 +110,7 @@ function AroundFields({ search, onChange }: TimeFilterProps) {
         autoComplete="off"
         value={text}
         error={value ? validateDateTimeField(value) : !isTyping && (text || around) && 'Enter a time such as 14:05'}
-        onChange={({ currentTarget }) => update(day, currentTarget.value)}
+        onChange={({ currentTarget }) => changeTime(currentTarget.value)}
         onKeyDown={({ key }) => setIsTyping(key !== 'Enter')}
         onBlur={() => setIsTyping(false)}
       />
@@ -107,7 +121,7 @@ function AroundFields({ search, onChange }: TimeFilterProps) {
             aria-label="Day"
             max="9999-12-31"
             value={day}
-            onChange={({ currentTarget }) => update(currentTarget.value, text)}
+            onChange={({ currentTarget }) => changeDay(currentTarget.value)}
           />
           <Select
             aria-label="Margin"

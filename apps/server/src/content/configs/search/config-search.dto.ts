@@ -19,4 +19,11 @@ export class FoundConfigDto extends ConfigItemDto {
       "With `match=words`, up to three values that contain the search words not found in the key or the project's names.",
   })
   readonly matches?: readonly FoundValueDto[];
+
+  @ApiPropertyOptional({
+    type: 'integer',
+    example: 2,
+    description: 'The number of further values that match like those in `matches`. Absent if there are none.',
+  })
+  readonly moreMatches?: number;
 }

@@ -20,11 +20,11 @@ import { ConfigSearch } from './config-search';
 import type { ConfigView } from '../config-view';
 import { toConfigView } from '../config-view';
 import type { FindConfigsQuery } from '../configs.dto';
-import type { FoundValue } from './search-excerpts';
+import type { FoundValues } from './search-excerpts';
 import { findMatchingValues } from './search-excerpts';
 import { WordMatcher } from './word-matcher';
 
-export type FoundConfig = ConfigView & { readonly matches?: readonly FoundValue[] };
+export type FoundConfig = ConfigView & Partial<FoundValues>;
 
 /** The subset of projects searched in one pass. A word search lists production environments first. */
 type SearchPass = 'all' | 'production' | 'others';
@@ -72,7 +72,7 @@ export class ConfigSearchService {
       { limit, maxBytes: this.settings.maxResponseBytes },
       (config) => ({
         ...toConfigView(this.consensus.state, context, configSummary(config)),
-        ...(matches && { matches: matches.get(config) ?? [] }),
+        ...(matches && (matches.get(config) ?? { matches: [] })),
       }),
       ({ projectId: id, key }) => [id, key, ...(wordMatcher ? [this.#passOf(id)] : [])],
     );
@@ -103,8 +103,8 @@ export class ConfigSearchService {
     configs: readonly ConfigEntity[],
     wordMatcher: WordMatcher,
     context: RequestContext,
-  ): Promise<ReadonlyMap<ConfigEntity, readonly FoundValue[]>> {
-    const values = new Map<ConfigEntity, readonly FoundValue[]>();
+  ): Promise<ReadonlyMap<ConfigEntity, FoundValues>> {
+    const values = new Map<ConfigEntity, FoundValues>();
     const slicer = new TimeSlicer();
     let remainingChars = maxExcerptScanChars;
     for (const config of configs) {

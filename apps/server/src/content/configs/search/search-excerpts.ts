@@ -9,6 +9,12 @@ export interface FoundValue {
   readonly text: string;
 }
 
+export interface FoundValues {
+  readonly matches: readonly FoundValue[];
+  /** The number of matching values that are not listed. Absent if there are none. */
+  readonly moreMatches?: number;
+}
+
 const maxValues = 3;
 const maxExcerptLength = 200;
 /** Characters of context before the matching word. */
@@ -17,25 +23,57 @@ const leadingContextChars = 60;
 /** Normalizes text so that case and the Unicode form of accents do not matter. */
 export const foldCase = (text: string): string => text.normalize('NFC').toLowerCase();
 
-/** Greedily picks a few values that together cover the search words, in either the value or its path. */
-export async function findMatchingValues(content: string, words: readonly string[]): Promise<readonly FoundValue[]> {
-  const values: FoundValue[] = [];
+/** Lists a few values that together cover the search words, followed by others that contain the same words. */
+export async function findMatchingValues(content: string, words: readonly string[]): Promise<FoundValues> {
   const slicer = new TimeSlicer();
-  let missingWords = words.map(foldCase);
-  while (missingWords.length > 0 && values.length < maxValues) {
-    let [best, bestScore] = [undefined as FoundValue | undefined, 0];
+  const covering = await coverWords(content, words.map(foldCase), slicer);
+  const matches = covering.map(({ leaf, coveredWords }) => toExcerpt(leaf, coveredWords));
+  let moreMatches = 0;
+  for (const leaf of covering.length > 0 ? leavesOf(content) : []) {
+    if (slicer.isOver) await slicer.next();
+    const alike = covering.find(({ coveredWords }) => coveredWords.every((word) => contains(leaf, word)));
+    if (!alike || covering.some((picked) => picked.leaf.offset === leaf.offset)) continue;
+    if (matches.length < maxValues) matches.push(toExcerpt(leaf, alike.coveredWords));
+    else moreMatches++;
+  }
+  return { matches, ...(moreMatches > 0 && { moreMatches }) };
+}
+
+interface Leaf extends FoundValue {
+  readonly offset: number;
+}
+
+interface CoveringLeaf {
+  readonly leaf: Leaf;
+  readonly coveredWords: readonly string[];
+}
+
+/** Greedily picks values until every word occurs in one of them, in either the value or its path. */
+async function coverWords(content: string, words: readonly string[], slicer: TimeSlicer): Promise<CoveringLeaf[]> {
+  const covering: CoveringLeaf[] = [];
+  let missingWords = words;
+  while (missingWords.length > 0 && covering.length < maxValues) {
+    let [best, bestScore] = [undefined as Leaf | undefined, 0];
     for (const leaf of leavesOf(content)) {
       const leafScore = score(leaf, missingWords);
       if (leafScore > bestScore) [best, bestScore] = [leaf, leafScore];
       if (slicer.isOver) await slicer.next();
     }
     if (!best) break;
-    const { pointer, text } = best;
-    values.push({ pointer, text: excerpt(text, missingWords) });
-    missingWords = missingWords.filter((word) => !foldCase(`${pointer} ${text}`).includes(word));
+    const leaf = best;
+    covering.push({ leaf, coveredWords: missingWords.filter((word) => contains(leaf, word)) });
+    missingWords = missingWords.filter((word) => !contains(leaf, word));
   }
-  return values;
+  return covering;
 }
+
+const contains = ({ pointer, text }: FoundValue, word: string): boolean =>
+  foldCase(`${pointer} ${text}`).includes(word);
+
+const toExcerpt = ({ pointer, text }: FoundValue, words: readonly string[]): FoundValue => ({
+  pointer,
+  text: excerpt(text, words),
+});
 
 /** A match in the value scores higher than a match in its path. */
 function score({ pointer, text }: FoundValue, words: readonly string[]): number {
@@ -44,13 +82,14 @@ function score({ pointer, text }: FoundValue, words: readonly string[]): number 
 }
 
 /** Yields scalars and empty containers in document order. */
-function* leavesOf(content: string): Generator<FoundValue> {
+function* leavesOf(content: string): Generator<Leaf> {
   const isContainer = (offset: number): boolean => content[offset] === '{' || content[offset] === '[';
   const isLeaf = (offset: number): boolean =>
     !isContainer(offset) || content[offset + 1] === '}' || content[offset + 1] === ']';
   for (const { offset, pointer } of findValues(content, isLeaf)) {
     const end = isContainer(offset) ? offset + 2 : endOfToken(content, offset);
-    yield { pointer, text: content[offset] === '"' ? stringAt(content, offset, end) : content.slice(offset, end) };
+    const text = content[offset] === '"' ? stringAt(content, offset, end) : content.slice(offset, end);
+    yield { offset, pointer, text };
   }
 }
 

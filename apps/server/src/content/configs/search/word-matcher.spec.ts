@@ -27,15 +27,21 @@ describe('WordMatcher', () => {
 
   it('lists the matching values, preferring a match in the value to one in the path', async () => {
     const content = '{"db":{"host":"a","pool":1},"texts":["Café","db"],"long":"' + 'x'.repeat(500) + 'needle"}';
-    expect(await findMatchingValues(content, ['POOL', 'db'])).toEqual([{ pointer: '/db/pool', text: '1' }]);
-    expect(await findMatchingValues(content, ['db'])).toEqual([{ pointer: '/texts/1', text: 'db' }]);
-    expect(await findMatchingValues(content, ['cafe\u0301', '1'])).toEqual([
-      { pointer: '/db/pool', text: '1' },
+    const find = async (...words: string[]) => (await findMatchingValues(content, words)).matches;
+    expect(await find('POOL', 'db')).toEqual([{ pointer: '/db/pool', text: '1' }]);
+    expect((await find('db')).map(({ pointer }) => pointer)).toEqual(['/texts/1', '/db/host', '/db/pool']);
+    expect(await find('cafe\u0301', 'pool')).toEqual([
       { pointer: '/texts/0', text: 'Café' },
+      { pointer: '/db/pool', text: '1' },
     ]);
-    const text = (await findMatchingValues(content, ['needle']))[0]?.text ?? '';
+    const text = (await find('needle'))[0]?.text ?? '';
     expect(text).toMatch(/^…x+needle$/);
     expect(text.length).toBeLessThan(202);
-    expect(await findMatchingValues(content, ['nowhere'])).toEqual([]);
+    expect(await find('nowhere')).toEqual([]);
+  });
+
+  it('lists three matching values, and counts the others', async () => {
+    const { matches, moreMatches } = await findMatchingValues('["db1","db2","web","db3","db4","db5"]', ['db']);
+    expect([matches.map(({ text }) => text), moreMatches]).toEqual([['db1', 'db2', 'db3'], 2]);
   });
 });
