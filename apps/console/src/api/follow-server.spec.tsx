@@ -8,7 +8,7 @@ import { login, type User } from './login';
 import { queryClient } from './queries';
 
 const pollMs = 2_000;
-let node: { index: number; status: number; isBusy: boolean };
+let node: { index: number; status: number; isBusy: boolean; role: string };
 let requests: string[];
 let isPaused: boolean;
 let cleanUps: (() => void)[];
@@ -18,7 +18,8 @@ function respond(url: unknown): Promise<Response> {
   requests.push(name);
   if (node.isBusy) node.index++;
   const status = name === 'me' ? 200 : node.status;
-  const body = status === 200 ? node.index : { type: '/problems/failed', code: 'failed', status, detail: 'Failed.' };
+  const data = name === 'me' ? { roles: [node.role] } : node.index;
+  const body = status === 200 ? data : { type: '/problems/failed', code: 'failed', status, detail: 'Failed.' };
   return Promise.resolve(Response.json(body, { status, headers: { 'X-Config-Index': String(node.index) } }));
 }
 
@@ -44,7 +45,7 @@ async function changeAndPoll(change: Partial<typeof node> = {}): Promise<void> {
 
 beforeEach(async () => {
   jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask'] });
-  node = { index: 1, status: 200, isBusy: false };
+  node = { index: 1, status: 200, isBusy: false, role: 'editor' };
   requests = [];
   isPaused = false;
   jest.spyOn(globalThis, 'fetch').mockImplementation(respond);
@@ -80,7 +81,7 @@ describe('following the server', () => {
     expect(await countRequestsInAMinute()).toEqual({});
   });
 
-  it('catches up on a change during a cooldown, and does not make the user’s own action wait', async () => {
+  it('catches up on a change during a cooldown, and waits for none after an action or a role change', async () => {
     const list = await open('list');
     await changeAndPoll();
     await changeAndPoll();
@@ -91,6 +92,8 @@ describe('following the server', () => {
     runningActions.set([]);
     await jest.advanceTimersByTimeAsync(0);
     expect(list.getCurrentResult().data).toBe(4);
+    await changeAndPoll({ role: 'viewer' });
+    expect(list.getCurrentResult().data).toBe(5);
   });
 
   it('holds changes back while it is paused', async () => {

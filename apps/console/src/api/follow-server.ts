@@ -18,8 +18,12 @@ let refetchedAt = new WeakMap<Query, number>();
  */
 export function followServer(isPaused: () => boolean): () => void {
   const poll = new QueryObserver(queryClient, { ...currentUserQuery(), ...polled('fast'), staleTime: 0 });
-  const stopPolling = poll.subscribe(({ isSuccess, isFetching }) => {
+  let knownUser: unknown;
+  const stopPolling = poll.subscribe(({ data: user, isSuccess, isFetching }) => {
     if (!isSuccess || isFetching || isPaused()) return;
+    // A change of the user's roles does not wait for a cooldown.
+    if (user !== knownUser) refetchedAt = new WeakMap();
+    knownUser = user;
     const { queryHash } = poll.getCurrentQuery();
     refresh(cache.getAll().filter((query) => query.queryHash !== queryHash && (!isSnapshot(query) || isStale(query))));
   });
