@@ -26,6 +26,7 @@ jobs:
             slow,
             nightly,
             model,
+            frozen,
             drills,
             days-1,
             days-2,

@@ -53,7 +53,7 @@ export interface GoldenReplay {
 /** Commands from this cluster version on can reword their rejections. Only the code and the parameters are frozen. */
 export const rewordableSince = 5;
 
-const omitSentences = (field: string, value: unknown): unknown =>
+export const omitSentences = (field: string, value: unknown): unknown =>
   typeof value === 'string' && ['detail', 'message', 'cause'].includes(field) ? undefined : value;
 
 /** Applies the log to this build's state machine and compares the results with the recorded ones. */

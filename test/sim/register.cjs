@@ -17,7 +17,8 @@ const cacheDirectory = join(root, 'node_modules', '.cache', 'swc-register');
 const compilerKey = JSON.stringify([require('@swc/core/package.json').version, options]);
 /** Caches unmodified sources, so each is read once however many mutants a thread runs. */
 const compiledSources = new Map();
-let mutant = null;
+/** Sources to load instead of the files on disk, by path relative to the repository. */
+let replacedSources = new Map();
 
 process.setSourceMapsEnabled(true);
 Module._extensions['.ts'] = (module, filename) => {
@@ -27,7 +28,8 @@ Module._extensions['.ts'] = (module, filename) => {
 };
 
 function codeOf(filename) {
-  if (mutant?.file === relative(root, filename)) return compile(applyMutant(readFileSync(filename, 'utf8')), filename);
+  const replacement = replacedSources.get(relative(root, filename));
+  if (replacement !== undefined) return compile(replacement, filename);
   if (!compiledSources.has(filename)) compiledSources.set(filename, compileWithCache(filename));
   return compiledSources.get(filename);
 }
@@ -52,19 +54,24 @@ function compileWithCache(filename) {
   return code;
 }
 
-function applyMutant(source) {
-  const parts = source.split(mutant.find);
+function applyMutant(mutant) {
+  const parts = readFileSync(join(root, mutant.file), 'utf8').split(mutant.find);
   if (parts.length !== 2)
     throw new Error(`mutant "${mutant.name}": expected 1 match in ${mutant.file}, found ${parts.length - 1}`);
   return parts.join(mutant.replace);
 }
 
-/** Reloads a program and all its sources, with the given mutant or none. Packages stay cached. */
-exports.load = (program, nextMutant) => {
-  mutant = nextMutant;
+/** Reloads a program and all its sources, some of which are replaced. Packages stay cached. */
+exports.loadWithSources = (program, sources) => {
+  replacedSources = sources;
   for (const filename of Object.keys(require.cache)) if (filename.endsWith('.ts')) delete require.cache[filename];
-  const loaded = require(program);
-  if (nextMutant && !(join(root, nextMutant.file) in require.cache))
-    throw new Error(`mutant "${nextMutant.name}": ${nextMutant.file} is not part of the simulation`);
+  return require(program);
+};
+
+/** Reloads a program with the given mutant or none. */
+exports.load = (program, mutant) => {
+  const loaded = exports.loadWithSources(program, new Map(mutant ? [[mutant.file, applyMutant(mutant)]] : []));
+  if (mutant && !(join(root, mutant.file) in require.cache))
+    throw new Error(`mutant "${mutant.name}": ${mutant.file} is not part of the simulation`);
   return loaded;
 };

@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import type { Node } from './syntax-tree';
 import { isPropertyName, nameOf, parseCode, walk } from './syntax-tree';
 
-export const root = join(__dirname, '..', '..', '..');
+const root = join(__dirname, '..', '..', '..');
 
 /** A top-level function, class, constant or statement. */
 export interface Declaration {
@@ -82,22 +82,22 @@ function declarationsOf(file: string, node: Node): readonly Declaration[] {
   }
 }
 
-function readModule(file: string): SourceModule {
+function parseModule(file: string, source: string): SourceModule {
   const module: SourceModule = { declarations: [], imports: new Map() };
-  for (const node of parseCode(readFileSync(join(root, file), 'utf8'), (item) => isUnreplayedField(file, item))) {
+  for (const node of parseCode(source, (item) => isUnreplayedField(file, item))) {
     if (node.type === 'ImportDeclaration') {
-      const source = resolveImport(file, node.source.value);
-      if (source === undefined || node.importKind === 'type') continue;
+      const target = resolveImport(file, node.source.value);
+      if (target === undefined || node.importKind === 'type') continue;
       for (const specifier of node.specifiers) {
-        if (specifier.type !== 'ImportSpecifier') throw new Error(`${file}: import each value of ${source} by name.`);
-        module.imports.set(specifier.local.name, { file: source, name: nameOf(specifier.imported) });
+        if (specifier.type !== 'ImportSpecifier') throw new Error(`${file}: import each value of ${target} by name.`);
+        module.imports.set(specifier.local.name, { file: target, name: nameOf(specifier.imported) });
       }
     } else if (node.type === 'ExportNamedDeclaration' && !node.declaration) {
-      const source = node.source ? resolveImport(file, node.source.value) : file;
+      const target = node.source ? resolveImport(file, node.source.value) : file;
       for (const { local, exported } of node.specifiers) {
-        const isAlias = source !== file || nameOf(local) !== nameOf(exported);
-        if (source !== undefined && isAlias)
-          module.imports.set(nameOf(exported), { file: source, name: nameOf(local) });
+        const isAlias = target !== file || nameOf(local) !== nameOf(exported);
+        if (target !== undefined && isAlias)
+          module.imports.set(nameOf(exported), { file: target, name: nameOf(local) });
       }
     } else if (node.type === 'ExportAllDeclaration') {
       throw new Error(`${file}: export each value of ${node.source.value} by name.`);
@@ -117,11 +117,13 @@ function variablesIn(code: Node): readonly string[] {
   return [...names];
 }
 
-export function findFrozenCode(): readonly FrozenDeclaration[] {
+export const readSource = (file: string): string => readFileSync(join(root, file), 'utf8');
+
+export function findFrozenCode(read = readSource): readonly FrozenDeclaration[] {
   const modules = new Map<string, SourceModule>();
 
   function lookUp({ file, name }: Reference): readonly Declaration[] {
-    if (!modules.has(file)) modules.set(file, readModule(file));
+    if (!modules.has(file)) modules.set(file, parseModule(file, read(file)));
     const { imports, declarations } = modules.get(file)!;
     const imported = imports.get(name);
     return imported ? lookUp(imported) : declarations.filter((declaration) => declaration.name === name);

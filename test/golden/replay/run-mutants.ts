@@ -1,0 +1,107 @@
+/**
+ * Usage: `run-mutants.ts [SEED [COUNT [FOLDER]]]`. Mutates the frozen code at random until COUNT mutants have changed a
+ * stored result in new random logs, and in those captured in FOLDER. The recorded logs should detect these mutants.
+ */
+import { hash } from 'node:crypto';
+import { clusterVersionFloor } from '../../../apps/server/src/common/release';
+import type { RecordedLog } from './log-files';
+import { readCapturedLogs, readRecordedLogs, releasesWithLogs } from './log-files';
+import type { Site } from './mutations';
+import { describeSite, findSites } from './mutations';
+import type { Build } from './probed-build';
+import { loadBuild, loadProbedBuild } from './probed-build';
+import { generateLogs } from './random-logs';
+import { record } from './replay-log';
+import { limitToVersion } from './vary-log';
+
+const [seed = '1', count = '100', folder] = process.argv.slice(2);
+const seedCount = 300;
+/** Random logs always find a few cases that no finite recording has. The fingerprints detect those mutants. */
+const minDetectedShare = 0.95;
+/** A mutant that runs this often in one log is in an endless loop. */
+const maxEvaluations = 20_000_000;
+
+interface Mutant {
+  readonly id: number;
+  readonly site: Site;
+  readonly replacement: string;
+}
+
+/** The order depends on the text of a mutant, so that changes elsewhere do not draw other ones. */
+function shuffleMutants(sites: readonly Site[]): readonly Mutant[] {
+  const mutants = sites.flatMap((site, id) =>
+    site.replacements.map((replacement) => {
+      const context = site.source.slice(Math.max(0, site.node.start - 40), site.node.end);
+      return { id, site, replacement, rank: hash('sha256', JSON.stringify([seed, context, replacement])) };
+    }),
+  );
+  return mutants.sort((one, other) => (one.rank < other.rank ? -1 : 1));
+}
+
+/** Returns a function that selects the logs which evaluate a site, because no other can tell its mutants apart. */
+function indexBySite(sites: readonly Site[], logs: readonly RecordedLog[]): (id: number) => readonly RecordedLog[] {
+  const evaluatedOnLoad = new Uint8Array(sites.length);
+  let evaluated = evaluatedOnLoad;
+  const build = loadProbedBuild(sites, (id) => void (evaluated[id] = 1));
+  const evaluatedByLog = logs.map((log) => {
+    evaluated = new Uint8Array(sites.length);
+    build.findDifference(log);
+    return evaluated;
+  });
+  return (id) => logs.filter((_log, position) => evaluatedOnLoad[id] || evaluatedByLog[position]![id]);
+}
+
+let evaluations = 0;
+
+function countEvaluation(): void {
+  if (++evaluations > maxEvaluations) throw new Error('endless loop');
+}
+
+function loadMutant({ site: { file, source, node }, replacement }: Mutant): Build {
+  Object.assign(globalThis, { countEvaluation });
+  const mutated = `${source.slice(0, node.start)}(countEvaluation(), (${replacement}))${source.slice(node.end)}`;
+  return loadBuild(new Map([[file, mutated]]));
+}
+
+function differs(build: Build, log: RecordedLog): boolean {
+  evaluations = 0;
+  return build.findDifference(log) !== undefined;
+}
+
+/** Returns `fallback` if the mutant crashes. */
+function attempt<Result>(run: () => Result, fallback: Result): Result {
+  try {
+    return run();
+  } catch {
+    return fallback;
+  }
+}
+
+async function main(): Promise<void> {
+  const recorded = releasesWithLogs.flatMap(readRecordedLogs);
+  const logs = folder === undefined ? [] : [...readCapturedLogs(folder)];
+  for await (const log of generateLogs(1_000_000 * Number(seed), seedCount, recorded)) logs.push(log);
+  // No release has the commands above the floor, so they may still change.
+  const independent = logs.map((log) => record(limitToVersion(log, clusterVersionFloor)));
+  console.log(`${recorded.flat().length} recorded steps, ${independent.flat().length} new steps`);
+  const sites = findSites();
+  const [recordedLogsOf, independentLogsOf] = [indexBySite(sites, recorded), indexBySite(sites, independent)];
+
+  const tally = { drawn: 0, changing: 0, detected: 0 };
+  for (const mutant of shuffleMutants(sites)) {
+    if (tally.changing === Number(count)) break;
+    tally.drawn += 1;
+    const candidates = independentLogsOf(mutant.id);
+    const build = candidates.length > 0 && attempt(() => loadMutant(mutant), undefined);
+    // A mutant that crashes first is too easy to detect, and does not count.
+    if (!build || !attempt(() => candidates.some((log) => differs(build, log)), false)) continue;
+    tally.changing += 1;
+    if (attempt(() => recordedLogsOf(mutant.id).some((log) => differs(build, log)), true)) tally.detected += 1;
+    else console.log(`NOT DETECTED: ${describeSite(mutant.site)} => ${mutant.replacement.replaceAll(/\s+/g, ' ')}`);
+  }
+  const { drawn, changing, detected } = tally;
+  console.log(`${changing} of ${drawn} mutants changed a stored result. The recorded logs detected ${detected}.`);
+  if (detected < minDetectedShare * Number(count)) process.exitCode = 1;
+}
+
+void main();
