@@ -159,12 +159,7 @@ export function decideRequest(
   return dataOf(api.POST(`/v1/requests/{requestId}/${decision}`, { params, body }));
 }
 
-/** Updates the change request in the cache, and invalidates the configs that it may have changed. */
+/** Puts the response to a write in the cache, so that the change request's page shows it immediately. */
 export function cacheRequest(changeRequest: ChangeRequestDetail): void {
   queryClient.setQueryData(changeRequestQuery(changeRequest.id).queryKey, changeRequest);
-  void queryClient.invalidateQueries({ queryKey: ['requests'] });
-  // The list of secrets also shows unpublished rotations.
-  if (changeRequest.state === 'published' || changeRequest.rotation)
-    for (const projectId of changeRequest.projectIds)
-      void queryClient.invalidateQueries({ queryKey: ['project', projectId] });
 }

@@ -7,7 +7,6 @@ export type Compared = ApiSchemas['ComparedConfigDto'];
 
 /** The differences between two projects, or between a point in time and now. `left` may be `ID@TIME`. */
 export const comparisonQuery = (left: string, right: string) => ({
-  // Keyed under the right-hand project, so that a change there invalidates it.
   ...pagedQuery(['project', right, 'configs', 'comparison', left], (cursor, signal) => {
     const query = { left, right, differing: true, markRemoved: true, limit: 50, cursor };
     return dataOf(api.GET('/v1/compare', { params: { query }, signal }));

@@ -6,6 +6,7 @@ import { followServer, showsStaleData } from './follow-server';
 import { cheap, expensive, polled, snapshot } from './freshness';
 import { login, type User } from './login';
 import { queryClient } from './queries';
+import { retryWrite } from './retry-write';
 
 const pollMs = 2_000;
 let node: { index: number; status: number; isBusy: boolean; role: string };
@@ -94,6 +95,19 @@ describe('following the server', () => {
     expect(list.getCurrentResult().data).toBe(4);
     await changeAndPoll({ role: 'viewer' });
     expect(list.getCurrentResult().data).toBe(5);
+  });
+
+  it('shows a write outside of an action as soon as a pause ends, and on the next screen', async () => {
+    const list = await open('list');
+    await queryClient.fetchQuery({ queryKey: ['next'], queryFn: () => requestJson('/v1/next', {}) });
+    isPaused = true;
+    node.index++;
+    await retryWrite(() => requestJson('/v1/write', { method: 'POST' }));
+    await jest.advanceTimersByTimeAsync(500);
+    expect(list.getCurrentResult().data).toBe(1);
+    isPaused = false;
+    await jest.advanceTimersByTimeAsync(100);
+    expect([list, await open('next')].map((query) => query.getCurrentResult().data)).toEqual([2, 2]);
   });
 
   it('holds changes back while it is paused', async () => {

@@ -5,7 +5,9 @@ import { defaultCooldownMs, polled } from './freshness';
 import { takeIndexChange } from './log-index';
 import { isGone } from './problem';
 import { currentUserQuery, queryClient } from './queries';
+import { writeCount } from './retry-write';
 
+const pauseCheckMs = 100;
 const cache = queryClient.getQueryCache();
 /** The queries in use that were loaded before the latest change. */
 const outdated = new WeakSet<Query>();
@@ -18,24 +20,32 @@ let refetchedAt = new WeakMap<Query, number>();
  */
 export function followServer(isPaused: () => boolean): () => void {
   const poll = new QueryObserver(queryClient, { ...currentUserQuery(), ...polled('fast'), staleTime: 0 });
+  const { queryHash } = poll.getCurrentQuery();
+  const followedQueries = (): readonly Query[] =>
+    cache.getAll().filter((query) => query.queryHash !== queryHash && (!isSnapshot(query) || isStale(query)));
   let knownUser: unknown;
   const stopPolling = poll.subscribe(({ data: user, isSuccess, isFetching }) => {
     if (!isSuccess || isFetching || isPaused()) return;
     // A change of the user's roles does not wait for a cooldown.
     if (user !== knownUser) refetchedAt = new WeakMap();
     knownUser = user;
-    const { queryHash } = poll.getCurrentQuery();
-    refresh(cache.getAll().filter((query) => query.queryHash !== queryHash && (!isSnapshot(query) || isStale(query))));
+    refresh(followedQueries());
   });
-  // The result of the user's own action waits for neither the poll nor a cooldown.
-  const stopWatchingActions = runningActions.subscribe(() => {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  // The result of the user's own write waits for neither the poll nor a cooldown.
+  const catchUp = (): void => {
+    clearTimeout(timer);
     if (runningActions.get().length > 0) return;
+    if (isPaused()) return void (timer = setTimeout(catchUp, pauseCheckMs));
+    refresh(followedQueries(), { isUrgent: true });
+    // A write that has failed, or whose response was lost, may not have moved the index that the console knows.
     refetchedAt = new WeakMap();
     void poll.refetch();
-  });
+  };
+  const unsubscribers = [stopPolling, runningActions.subscribe(catchUp), writeCount.subscribe(catchUp)];
   return () => {
-    stopPolling();
-    stopWatchingActions();
+    clearTimeout(timer);
+    for (const unsubscribe of unsubscribers) unsubscribe();
   };
 }
 
@@ -54,7 +64,8 @@ function isFailing({ state }: Query): boolean {
   return error !== null && !isGone(error);
 }
 
-function refresh(queries: readonly Query[]): void {
+/** An urgent refresh also discards the fetches in flight, whose responses may predate the change. */
+function refresh(queries: readonly Query[], { isUrgent = false } = {}): void {
   const hasChanged = takeIndexChange();
   for (const query of queries) {
     // An unused query is refetched when a screen next uses it.
@@ -62,7 +73,8 @@ function refresh(queries: readonly Query[]): void {
     if (!query.isActive()) continue;
     if (hasChanged) outdated.add(query);
     const isDue = Date.now() - (refetchedAt.get(query) ?? 0) >= cooldownOf(query);
-    if (isDue && query.state.fetchStatus === 'idle' && (outdated.has(query) || isFailing(query))) refetch(query);
+    const canStart = isUrgent || (isDue && query.state.fetchStatus === 'idle');
+    if (canStart && (outdated.has(query) || isFailing(query))) refetch(query);
   }
 }
 

@@ -14,10 +14,7 @@ import { api, dataOf } from './client';
 import { cheap, expensive, polled } from './freshness';
 import { isConflict, isGone, Problem } from './problem';
 
-/**
- * The response cache. Query keys for a project's data start with `['project', id]`, so that a change to the project can
- * invalidate them all.
- */
+/** The response cache. `followServer` keeps it current, so a write does not have to invalidate anything. */
 export const queryClient: QueryClient = new QueryClient({
   // A conflict proves that the screen is stale. Its form can offer the latest state only when that has loaded.
   mutationCache: new MutationCache({ onError: (error) => void (isConflict(error) && queryClient.invalidateQueries()) }),
@@ -249,7 +246,7 @@ export const changesetsQuery = (projectId: string) =>
 export const changesetQuery = (changesetId: string) =>
   queryOptions({
     queryKey: ['changeset', changesetId],
-    staleTime: Infinity,
+    ...expensive,
     queryFn: ({ signal }) =>
       dataOf(api.GET('/v1/changesets/{changesetId}', { params: { path: { changesetId } }, signal })),
   });

@@ -1,7 +1,11 @@
 import { hasCode, Problem } from './problem';
 import { askToAccept } from './risk-questions';
+import { Subject } from './subject';
 
 const retryTimeoutMs = 60_000;
+
+/** Counts the writes that have succeeded, including those outside of an action, such as a notification's Undo. */
+export const writeCount = new Subject(0);
 
 /** The node applies writes with the same Idempotency-Key only once. */
 export const createIdempotencyKey = (): string => crypto.randomUUID();
@@ -30,7 +34,9 @@ export async function retryWrite<Result>(
   for (;;) {
     const query = acceptedCodes.size > 0 ? { accept: [...acceptedCodes].join() } : {};
     try {
-      return await retryUntilKnown((header) => write(header, query), onRetry);
+      const result = await retryUntilKnown((header) => write(header, query), onRetry);
+      writeCount.set(writeCount.get() + 1);
+      return result;
     } catch (error) {
       const warnings = hasCode(error, 'risky-change') ? (error.document?.warnings ?? []) : [];
       const risks = warnings.filter(({ level, code }) => level === 'risk' && !acceptedCodes.has(code));

@@ -82,15 +82,12 @@ export const rolloutsQuery = (projectId: string | undefined) =>
     return dataOf(api.GET('/v1/rollouts', { params: { query }, signal }));
   });
 
-/** Updates the rollout in the cache, and invalidates its change request and the lists. */
+/** Puts the response to a write in the cache, so that the rollout's page shows it immediately. */
 export function cacheRollout(rollout: Rollout): Rollout {
   // The response to a write has no series, so the plots keep theirs until the next poll.
   queryClient.setQueryData(rolloutQuery(rollout.requestId).queryKey, (cached) =>
     cached?.startedAt === rollout.startedAt ? { ...rollout, evidence: cached.evidence } : rollout,
   );
-  // This also discards a poll in flight, whose response may predate the write.
-  void queryClient.invalidateQueries({ queryKey: ['request', rollout.requestId] });
-  void queryClient.invalidateQueries({ queryKey: ['requests'] });
   return rollout;
 }
 

@@ -46,7 +46,6 @@ export const userQuery = (userId: string) =>
 export const userAccessQuery = (userId: string) =>
   queryOptions({
     queryKey: ['teams', 'of user', userId],
-    staleTime: 0,
     queryFn: async ({ signal }) => {
       const path = { userId };
       const [{ items: teams }, directRoles] = await Promise.all([

@@ -52,10 +52,7 @@ function Emergency({ projectId, heading, request, otherCount }: EmergencyProps) 
   const { id: requestId, title, hash, emergency, createdBy, createdByName, createdAt } = request;
   const acknowledge = useChange(
     (_input: undefined, header, query) => decideRequest(requestId, { decision: 'seen', hash }, header, query),
-    {
-      invalidates: [],
-      onDone: cacheRequest,
-    },
+    { onDone: cacheRequest },
   );
   return (
     <div className="emergency-banner" role="status" aria-label={heading}>

@@ -16,7 +16,6 @@ export function RestoreConflictDialog({ deleted }: { deleted: Restorable }) {
   const [name, setName] = useInputState('');
   const close = (): void => nameConflict.set(undefined);
   const change = useChange((_input: undefined) => deleted.restore(name), {
-    invalidates: [],
     onDone: () => {
       close();
       notifyRestored(deleted, name);

@@ -1,6 +1,4 @@
-import type { QueryKey } from '@tanstack/react-query';
 import { hasCode } from '../api/problem';
-import { queryClient } from '../api/queries';
 import { Subject } from '../api/subject';
 import { notifySuccess, notifyError, notifyWarning } from '../ui/notices';
 
@@ -14,15 +12,12 @@ export interface Restorable {
   readonly caveat?: string;
   /** Sends the restore request, optionally with a new name. */
   readonly restore: (name?: string) => Promise<unknown>;
-  /** The query keys to invalidate afterwards. */
-  readonly invalidates: readonly QueryKey[];
 }
 
 /** The resource that needs a new name, because its old one has been reused. */
 export const nameConflict = new Subject<Restorable | undefined>(undefined);
 
-export function notifyRestored({ invalidates, caveat }: Restorable, name: string): void {
-  for (const queryKey of invalidates) void queryClient.invalidateQueries({ queryKey });
+export function notifyRestored({ caveat }: Restorable, name: string): void {
   if (caveat) notifyWarning(`Restored ${name}. ${caveat}`);
   else notifySuccess(`Restored ${name}.`);
 }

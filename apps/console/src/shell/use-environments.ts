@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { environmentsQuery, projectPermissionsQuery, projectQuery, queryClient } from '../api/queries';
+import { environmentsQuery, projectPermissionsQuery, projectQuery } from '../api/queries';
 import type { Project } from '../ui/project-family';
 
 /** Lists the environments that a project admin's change leaves untouched. Empty for other users and in environments. */
@@ -26,8 +26,5 @@ export async function changeEach(
         );
       },
     );
-  if (failures.length === 0) return;
-  for (const { id } of environments) void queryClient.invalidateQueries({ queryKey: ['project', id] });
-  void queryClient.invalidateQueries({ queryKey: ['project', environments[0]?.parentId, 'environments'] });
-  throw new Error(`Saved only in ${saved.join(', ')}. ${failures.join(' ')}`);
+  if (failures.length > 0) throw new Error(`Saved only in ${saved.join(', ')}. ${failures.join(' ')}`);
 }

@@ -78,12 +78,7 @@ export function useSaveSettings(
       // The form shows the server's values after its reset.
       await queryClient.invalidateQueries({ queryKey: ['project', projectId] });
     },
-    {
-      invalidates: [['project'], ['projects'], ['requests'], ['schemas']],
-      successMessage: (_result, { change }) => change.successMessage,
-      onDone: form.reset,
-      showsErrorsInline: true,
-    },
+    { successMessage: (_result, { change }) => change.successMessage, onDone: form.reset, showsErrorsInline: true },
   );
   const load = useAction({
     mutationFn: async (change: SettingsChange) => ({ ...(await loadReview(projectId, change)), change }),

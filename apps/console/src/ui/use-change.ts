@@ -1,12 +1,8 @@
-import type { QueryKey } from '@tanstack/react-query';
 import { notifySuccess, notifyError } from './notices';
 import { useAction } from '../api/actions';
 import { type AcceptQuery, type IdempotencyHeader, retryWrite } from '../api/retry-write';
-import { queryClient } from '../api/queries';
 
 export interface ChangeOptions<Input, Result> {
-  /** The query keys to invalidate afterwards. */
-  readonly invalidates: readonly QueryKey[];
   /** Builds the success message. */
   readonly successMessage?: (result: Result, input: Input) => string;
   readonly onDone?: (result: Result, input: Input) => void;
@@ -17,12 +13,11 @@ export interface ChangeOptions<Input, Result> {
 /** A mutation that is retried until its outcome is known, and asks the user to accept any risks. */
 export const useChange = <Input, Result>(
   send: (input: Input, header: IdempotencyHeader, query: AcceptQuery) => Promise<Result>,
-  { invalidates, successMessage, onDone, showsErrorsInline = false }: ChangeOptions<Input, Result>,
+  { successMessage, onDone, showsErrorsInline = false }: ChangeOptions<Input, Result> = {},
 ) =>
   useAction({
     mutationFn: (input: Input) => retryWrite((header, query) => send(input, header, query)),
     onSuccess: (result, input) => {
-      for (const queryKey of invalidates) void queryClient.invalidateQueries({ queryKey });
       if (successMessage) notifySuccess(successMessage(result, input));
       onDone?.(result, input);
     },

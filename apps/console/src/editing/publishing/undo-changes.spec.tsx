@@ -18,7 +18,6 @@ describe('undoChanges', () => {
     });
     const page = renderPage(<Notices />);
     await undoChanges(() => [{ index: 7, title: 'Undo: Sale' }], {
-      queryKeys: [],
       successMessage,
       isTargetShown,
     });

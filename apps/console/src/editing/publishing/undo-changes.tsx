@@ -1,5 +1,4 @@
 // The server plans every undo. The console only shows the plan and sends it back.
-import type { QueryKey } from '@tanstack/react-query';
 import { pluralize } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
@@ -60,8 +59,6 @@ export function summarizeLeftAlone(leftAlone: readonly LeftAlone[]): string {
 }
 
 interface UndoOptions {
-  /** The query keys to invalidate afterwards. */
-  readonly queryKeys: readonly QueryKey[];
   /** Shown only if everything was undone. */
   readonly successMessage?: string;
   /** Called only if everything was undone. */
@@ -115,11 +112,8 @@ export async function undoChanges(
 async function applyUndos(
   undos: readonly PlannedUndo[],
   leftAlone: readonly LeftAlone[],
-  { queryKeys, successMessage, onUndone }: UndoOptions,
+  { successMessage, onUndone }: UndoOptions,
 ): Promise<void> {
-  const refetch = (): void => {
-    for (const queryKey of [...queryKeys, ['activity']]) void queryClient.invalidateQueries({ queryKey });
-  };
   let remaining = undos;
   let undoneCount = 0;
   try {
@@ -132,7 +126,6 @@ async function applyUndos(
       remaining = [...(rest?.items.length ? [{ ...next, plan: rest }] : []), ...remaining.slice(1)];
     }
   } catch (error) {
-    refetch();
     const needsApproval = hasCode(error, 'approval-required');
     if (undoneCount > 0)
       notifyWarning(`Partly undone: ${undoneCount} of its configs. ${needsApproval ? '' : messageOf(error)}`);
@@ -146,7 +139,6 @@ async function applyUndos(
     return;
   }
   if (leftAlone.length === 0) await onUndone?.().catch(notifyError);
-  refetch();
   if (leftAlone.length > 0) return notifyWarning(`Partly undone: ${summarizeLeftAlone(leftAlone)}.`);
   if (successMessage !== undefined)
     reportPublished(

@@ -1,13 +1,10 @@
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
-import { projectProtectionQuery } from '../../api/change-requests';
 import { useAction } from '../../api/actions';
 import type { ChangeRequestDetail, ChangeRequestInput } from '../../api/change-requests';
 import { hasCode } from '../../api/problem';
 import type { InputError } from '../../api/problem';
-import { queryClient } from '../../api/queries';
 import { risksDeclined } from '../../api/retry-write';
-import { safeguardsQuery } from '../../api/rollouts';
 import type { DryRun } from '../../api/dry-run';
 import { fromPlan, toPlan, validatePlan } from './stages/rollout-plan';
 import type { RolloutPlan } from './stages/rollout-plan';
@@ -91,7 +88,7 @@ export interface PublishActionsProps {
 }
 
 /** Opens the change request, and interprets the failure of the last attempt, whether a write or a change request. */
-function useAttempt({ projectId, error, buildRequest, onRequested, ...props }: PublishActionsProps) {
+function useAttempt({ error, buildRequest, onRequested, ...props }: PublishActionsProps) {
   const start = useStartRollout();
   const submitRequest = useAction({
     mutationFn: async ({ startsRollout, ...options }: Partial<ChangeRequestInput> & { startsRollout: boolean }) => {
@@ -112,16 +109,7 @@ function useAttempt({ projectId, error, buildRequest, onRequested, ...props }: P
     Boolean(each) && !hasCode(each, risksDeclined) && !isExplained(each) && !isOutdated(each);
   const safeguardErrors = useSafeguardErrors(failure, props.previewErrors);
   const wasApprovalRequired = hasCode(error, 'approval-required');
-  // An `approval-required` error means that the project was protected after this page loaded, so refetch its settings.
-  useEffect(
-    () => void (wasApprovalRequired && queryClient.invalidateQueries(projectProtectionQuery(projectId))),
-    [wasApprovalRequired, projectId],
-  );
   const wereStagesRequired = hasCode(failure, 'stages-required');
-  useEffect(
-    () => void (wereStagesRequired && queryClient.invalidateQueries(safeguardsQuery(projectId))),
-    [wereStagesRequired, projectId],
-  );
   return { submitRequest, failure, hasConflict, needsAlert, safeguardErrors, wasApprovalRequired, wereStagesRequired };
 }
 

@@ -45,7 +45,6 @@ export const usePutSecret = (projectId: string, onSaved: (secret: Secret) => voi
       });
     },
     {
-      invalidates: [['project', projectId, 'secrets'], ['requests']],
       showsErrorsInline: true,
       onDone: (secret) => {
         cacheSecret(secret);
@@ -63,7 +62,6 @@ export const useUndoSecret = ({ projectId, name, version: expectedVersion }: Api
       );
     },
     {
-      invalidates: [['project', projectId, 'secrets'], ['activity'], ['requests']],
       showsErrorsInline: true,
       onDone: ({ usedBy }) =>
         reportPublished(
@@ -79,5 +77,5 @@ export const useDeleteSecret = ({ projectId, name, version: expectedVersion }: S
       const params = { path: { projectId, name }, query: { expectedVersion }, header };
       return dataOf(api.DELETE('/v1/projects/{projectId}/secrets/{name}', { params }));
     },
-    { invalidates: [['project', projectId, 'secrets']], successMessage: () => `Deleted secret ${name}.` },
+    { successMessage: () => `Deleted secret ${name}.` },
   );

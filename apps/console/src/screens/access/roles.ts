@@ -112,7 +112,6 @@ export async function applyChanges(member: Member, changes: readonly RoleChange[
   // Users can change their own role, and with it the environments that they can read.
   await queryClient.invalidateQueries({ queryKey: ['me'] });
   await queryClient.invalidateQueries({ queryKey: ['project'] });
-  void queryClient.invalidateQueries({ queryKey: ['teams'] });
   return { applied, failed };
 }
 

@@ -25,7 +25,7 @@ export interface Access extends ProjectFamily {
 /** Has no data while any list is missing, because that environment would look as if no one had access. */
 export function useAccess(family: ProjectFamily) {
   const { accessible, inaccessible } = family;
-  const users = useQueries({ queries: accessible.map(({ id }) => ({ ...allMembersQuery(id), staleTime: 0 })) });
+  const users = useQueries({ queries: accessible.map(({ id }) => allMembersQuery(id)) });
   const groups = useQueries({ queries: accessible.map(({ id }) => groupRolesQuery(id)) });
   const teams = useQueries({ queries: accessible.map(({ id }) => teamRolesQuery(id)) });
   const permissions = useQueries({ queries: accessible.map(({ id }) => projectPermissionsQuery(id)) });

@@ -6,7 +6,7 @@ import type { ApiSchemas } from '../../api/client';
 import { useAction } from '../../api/actions';
 import { api, dataOf } from '../../api/client';
 import { login } from '../../api/login';
-import { sessionsQuery, currentUserQuery, queryClient } from '../../api/queries';
+import { sessionsQuery, currentUserQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { FormDialog } from '../../ui/form-dialog';
 import { QueryView } from '../../ui/query-view';
@@ -112,7 +112,6 @@ function RevokeSessionsDialog({ revocation, onClose }: { revocation: Revocation;
         }),
       );
       if (isAll) return login.signOut();
-      void queryClient.invalidateQueries({ queryKey: ['logins'] });
       notifySuccess('Session revoked.');
       onClose();
     },
@@ -164,7 +163,6 @@ function ChangePassword({ userId }: { userId: string }) {
         }),
       ),
     {
-      invalidates: [['logins'], ['tokens']],
       successMessage: () =>
         `Password changed. All your sessions${revokeTokens ? ' and API tokens' : ''} have been revoked.`,
       onDone: () => {

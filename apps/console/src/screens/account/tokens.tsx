@@ -57,7 +57,7 @@ export function TokenTable({ userId, owner }: { userId: string; owner: Owner }) 
   const revoke = useChange(
     (tokenId: string, header) =>
       dataOf(api.DELETE('/v1/users/{userId}/tokens/{tokenId}', { params: { path: { userId, tokenId }, header } })),
-    { invalidates: [['tokens']], successMessage: () => 'Token revoked.' },
+    { successMessage: () => 'Token revoked.' },
   );
   return (
     <>
@@ -168,7 +168,7 @@ function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: bo
       const body = { name, expiresInDays: Number(days), ...limits };
       return dataOf(api.POST('/v1/users/{userId}/tokens', { params: { path: { userId }, header }, body }));
     },
-    { invalidates: [['tokens']], showsErrorsInline: true },
+    { showsErrorsInline: true },
   );
   return (
     <FormDialog

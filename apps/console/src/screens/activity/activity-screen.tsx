@@ -14,8 +14,6 @@ import { ActivityRows } from './activity-rows';
 import { readActivitySearch } from './activity-search';
 import './activity.css';
 
-/** Changes in other projects are not pushed to the page, so poll while it is visible. */
-
 /** The activity feed of a project and its environments, or of all projects. */
 export function ActivityScreen() {
   const { projectId } = useParams({ strict: false });

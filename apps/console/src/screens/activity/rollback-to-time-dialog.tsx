@@ -110,11 +110,7 @@ function RolloutsToHalt({ projectId }: { readonly projectId: string }) {
       const request = { params: { path: { requestId }, header }, body: { note: 'Halted for a rollback.' } };
       return cacheRollout(await dataOf(api.POST('/v1/rollouts/{requestId}/halt', request)));
     },
-    {
-      invalidates: [['activity']],
-      successMessage: ({ title }) => `Halted “${title}”.`,
-      onDone: () => refreshPinnedPreviews(['proposal']),
-    },
+    { successMessage: ({ title }) => `Halted “${title}”.`, onDone: () => refreshPinnedPreviews(['proposal']) },
   );
   if (rollouts.length === 0) return null;
   return (

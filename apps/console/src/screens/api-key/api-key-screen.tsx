@@ -175,7 +175,7 @@ function RevokeButton({ projectId, name, keyUse }: { projectId: string; name: st
           params: { path: { projectId, keyName }, header, query },
         }),
       ),
-    { invalidates: [['project', projectId]], successMessage: () => 'API key revoked.' },
+    { successMessage: () => 'API key revoked.' },
   );
   return (
     <ConfirmButton
@@ -200,15 +200,13 @@ interface RotateKeyDialogProps {
 
 function RotateKeyDialog({ projectId, keyUse, onClose }: RotateKeyDialogProps) {
   const [gracePeriod, setGracePeriod] = useState('3600');
-  const rotate = useChange(
-    (gracePeriodSeconds: number, header, query) =>
-      dataOf(
-        api.POST('/v1/projects/{projectId}/api-key/regenerate', {
-          params: { path: { projectId }, header, query },
-          body: { gracePeriodSeconds },
-        }),
-      ),
-    { invalidates: [['project', projectId]] },
+  const rotate = useChange((gracePeriodSeconds: number, header, query) =>
+    dataOf(
+      api.POST('/v1/projects/{projectId}/api-key/regenerate', {
+        params: { path: { projectId }, header, query },
+        body: { gracePeriodSeconds },
+      }),
+    ),
   );
   if (rotate.data)
     return (
@@ -258,7 +256,7 @@ function CreateKeyDialog({ projectId, onClose }: { projectId: string; onClose: (
       const body = { name: name.trim(), ...(patterns && { configs: patterns.split(/[\s,]+/).filter(Boolean) }) };
       return dataOf(api.POST('/v1/projects/{projectId}/api-keys', { params: { path: { projectId }, header }, body }));
     },
-    { invalidates: [['project', projectId]], showsErrorsInline: true },
+    { showsErrorsInline: true },
   );
   return (
     <FormDialog

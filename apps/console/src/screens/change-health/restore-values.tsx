@@ -14,7 +14,6 @@ interface RestoreValuesProps {
 }
 
 const title = 'Restore the last good values';
-/** Each poll is a dry run on the server. The user's own changes refresh it immediately. */
 const proposeLastGood = (projectIds: readonly string[]) =>
   proposeRollback(projectIds.map((projectId) => ({ projectId, lastGood: true })));
 

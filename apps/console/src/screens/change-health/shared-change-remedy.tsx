@@ -31,7 +31,7 @@ export function SharedChangeRemedies({ suspects }: { readonly suspects: readonly
 }
 
 function CopyRemedy({ change, item: { projectId, key, operation }, source }: ChangedCopy) {
-  const { data: links, isPending } = useQuery({ ...linksQuery(projectId), staleTime: 0 });
+  const { data: links, isPending } = useQuery(linksQuery(projectId));
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const [isUnlinking, dialog] = useDisclosure();
   if (isPending) return null;

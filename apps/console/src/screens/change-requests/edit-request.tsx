@@ -117,7 +117,6 @@ function EditForm({ latest, onRestart }: { readonly latest: ChangeRequestDetail;
       return editRequest(request, { title, note: note || null, items: changeItems, ...options }, header, query);
     },
     {
-      invalidates: [],
       showsErrorsInline: true,
       successMessage: () =>
         approvalsNeeded > 0 ? 'Saved. The change request needs to be approved again.' : 'Saved. It is not live yet.',

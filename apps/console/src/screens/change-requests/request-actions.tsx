@@ -5,15 +5,9 @@ import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { hasCode } from '../../api/problem';
 import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
-import { changesetQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
+import { changesetQuery, projectPermissionsQuery } from '../../api/queries';
 import type { Decision, ChangeRequestDetail } from '../../api/change-requests';
-import {
-  configsOf,
-  decideRequest,
-  isPublicationOverdue,
-  changeRequestQuery as requestQuery,
-  cacheRequest,
-} from '../../api/change-requests';
+import { configsOf, decideRequest, isPublicationOverdue, cacheRequest } from '../../api/change-requests';
 import { useChange } from '../../ui/use-change';
 import { targetIdsOf } from '../../editing/publishing/effective-changes';
 import { toRollout } from '../../editing/publishing/stages/rollout-link';
@@ -183,7 +177,6 @@ function useDecision({ record: { id, projectIds, hash }, pin }: RequestActionsPr
     ({ decision, note = '' }: { readonly decision: Decision; readonly note?: string }, header, query) =>
       decideRequest(id, { decision, hash, note }, header, query),
     {
-      invalidates: [],
       showsErrorsInline: true,
       onDone: (result, { decision }) => {
         reportDecision(decision, result);
@@ -200,8 +193,6 @@ function useDecision({ record: { id, projectIds, hash }, pin }: RequestActionsPr
       { decision, ...(note && { note }) },
       {
         onError: (failure) => {
-          // The change request or a config has changed. Refetch it, so that the user can decide again.
-          void queryClient.refetchQueries(requestQuery(id));
           if (decision === 'update' && hasCode(failure, 'version-conflict')) edit();
         },
       },

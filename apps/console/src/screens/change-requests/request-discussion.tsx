@@ -15,29 +15,24 @@ import type { TimelineEntry } from './timeline';
 
 const maxCommentLength = 2_000;
 
-const commentsKey = (requestId: string) => ['request', requestId, 'comments'];
-
 /** The events of a change request and its rollouts, mixed with its comments. */
 export function RequestDiscussion({ request }: { readonly request: ChangeRequestDetail }) {
   const { id: requestId } = request;
   const rollout = useRolloutOf(request);
   const comments = useQuery({
-    queryKey: commentsKey(requestId),
-    staleTime: 0,
+    queryKey: ['request', requestId, 'comments'],
     queryFn: ({ signal }) =>
       fetchAllPages((cursor) => {
         const params = { path: { requestId }, query: { limit: 200, cursor } };
         return dataOf(api.GET('/v1/requests/{requestId}/comments', { params, signal }));
       }),
   });
-  const deletion = useChange(
-    (commentId: string, header) =>
-      dataOf(
-        api.DELETE('/v1/requests/{requestId}/comments/{commentId}', {
-          params: { path: { requestId, commentId }, header },
-        }),
-      ),
-    { invalidates: [commentsKey(requestId), ['requests']] },
+  const deletion = useChange((commentId: string, header) =>
+    dataOf(
+      api.DELETE('/v1/requests/{requestId}/comments/{commentId}', {
+        params: { path: { requestId, commentId }, header },
+      }),
+    ),
   );
   const commentEntries = (comments.data ?? []).map(
     ({ id, text, createdAt, createdBy, createdByName, canDelete }): TimelineEntry => ({
@@ -86,7 +81,7 @@ function CommentForm({ requestId }: { readonly requestId: string }) {
   const addition = useChange(
     (body: { text: string }, header) =>
       dataOf(api.POST('/v1/requests/{requestId}/comments', { params: { path: { requestId }, header }, body })),
-    { invalidates: [commentsKey(requestId), ['requests']], showsErrorsInline: true, onDone: () => setText('') },
+    { showsErrorsInline: true, onDone: () => setText('') },
   );
   // `maxLength` would cut off a pasted text without notice.
   const isTooLong = text.length > maxCommentLength;

@@ -118,7 +118,6 @@ function ReopenRequest({ request: { id: requestId, hash } }: { request: ChangeRe
     (_input: undefined, header) =>
       dataOf(api.POST('/v1/requests/{requestId}/reopen', { params: { path: { requestId }, header }, body: { hash } })),
     {
-      invalidates: [['requests'], ['request', requestId]],
       successMessage: () => 'Reopened as your change request.',
       onDone: ({ id }) => void navigate({ to: '/requests/$requestId', params: { requestId: id } }),
     },

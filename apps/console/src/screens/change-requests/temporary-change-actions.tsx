@@ -57,12 +57,6 @@ interface DialogProps {
   readonly onClose: () => void;
 }
 
-const queryKeysOf = ({ projectIds }: ChangeRequestDetail) => [
-  ...projectIds.map((id) => ['project', id]),
-  ['requests'],
-  ['activity'],
-];
-
 /** Bypasses the cache, which returns the old state if the page stops showing the change request during the fetch. */
 const fetchRequest = (requestId: string) =>
   dataOf(api.GET('/v1/requests/{requestId}', { params: { path: { requestId } } }));
@@ -122,7 +116,7 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
       await dataOf(api.POST('/v1/changesets', { params: { header, query }, body }));
       await checkResult(`“${request.title}” is now permanent.`);
     },
-    { invalidates: queryKeysOf(request), showsErrorsInline: true, onDone: onClose },
+    { showsErrorsInline: true, onDone: onClose },
   );
   return (
     <Stack>
@@ -190,7 +184,6 @@ function Expire({ request, onClose }: DialogProps) {
       return dataOf(api.POST('/v1/requests/{requestId}/expire', { params: { path: { requestId }, header }, body }));
     },
     {
-      invalidates: queryKeysOf(request),
       showsErrorsInline: true,
       onDone: (result) => {
         cacheRequest(result);

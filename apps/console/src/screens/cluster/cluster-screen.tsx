@@ -31,7 +31,7 @@ export function ClusterScreen() {
   const { data: currentUser } = useQuery(currentUserQuery());
   const transferLeadership = useChange(
     (to: string, header) => dataOf(api.POST('/v1/cluster/leader/transfer', { params: { header }, body: { to } })),
-    { invalidates: [['cluster']], successMessage: ({ leaderId }) => `${leaderId ?? 'No node'} is now the leader.` },
+    { successMessage: ({ leaderId }) => `${leaderId ?? 'No node'} is now the leader.` },
   );
   return (
     <Screen title="Cluster" subtitle={data && describeConnection(data, isStale)}>

@@ -44,16 +44,11 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
       return dataOf(api.DELETE('/v1/projects/{projectId}/configs/{key}', { params }));
     },
     {
-      invalidates: [['project', projectId, 'configs']],
       showsErrorsInline: true,
       onDone: () => {
         editSession.discard();
         void navigate({ to: '/projects/$projectId/configs', params: { projectId } });
-        const undo = (): void =>
-          void undoChanges(() => findDeletion(current), {
-            queryKeys: [['project', projectId]],
-            successMessage: `Restored ${key}.`,
-          });
+        const undo = (): void => void undoChanges(() => findDeletion(current), { successMessage: `Restored ${key}.` });
         reportPublished(`Deleted ${key}.`, [current], { label: 'Undo delete', run: undo });
       },
     },

@@ -46,8 +46,6 @@ export const buildPublishRequest = (
 function cacheConfig(published: Config): Config {
   const { projectId, key } = published;
   queryClient.setQueryData(configQuery(projectId, key).queryKey, published);
-  for (const kind of ['configs', 'revisions'])
-    void queryClient.invalidateQueries({ queryKey: ['project', projectId, kind] });
   return published;
 }
 

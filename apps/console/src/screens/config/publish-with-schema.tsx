@@ -5,7 +5,6 @@ import { useAction } from '../../api/actions';
 import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { hasCode } from '../../api/problem';
-import { queryClient } from '../../api/queries';
 import { useDryRun } from '../../api/dry-run';
 import type { BaseVersion, EditSession } from '../../editing/document/edit-session';
 import { toBaseVersion } from '../../editing/document/edit-session';
@@ -45,8 +44,6 @@ async function saveSchema(
     const body = { ...content, projectId: owner ?? null, expectedVersion: previous.version };
     return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId: previous.id }, header }, body }));
   });
-  void queryClient.invalidateQueries({ queryKey: ['schemas'] });
-  void queryClient.invalidateQueries({ queryKey: ['schema', result.id] });
   return { id: result.id, version: result.version, name, text, owner };
 }
 

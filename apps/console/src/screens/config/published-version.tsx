@@ -88,7 +88,7 @@ export function PublishedVersion({ current, editSession }: PublishedVersionProps
   const publication = useSubject(publications).get(idOf(current));
   const undo = useAction({
     mutationFn: ({ publishedConfig }: RecentPublication) => {
-      const { projectId, key, version, modIndex } = publishedConfig;
+      const { key, version, modIndex } = publishedConfig;
       const onUndone = async (): Promise<void> => {
         const next = await reloadConfig(publishedConfig);
         const theirs = toBaseVersion(next);
@@ -99,7 +99,7 @@ export function PublishedVersion({ current, editSession }: PublishedVersionProps
         if (next.version === version + 1) notifyPublished(next, publishedConfig, version);
       };
       const change = { index: modIndex, title: `version ${version} of ${key}` };
-      return undoChanges(() => [change], { queryKeys: [['project', projectId]], onUndone, isTargetShown: true });
+      return undoChanges(() => [change], { onUndone, isTargetShown: true });
     },
   });
   const isNewest = publication?.publishedConfig.version === current.version;

@@ -15,7 +15,6 @@ import { environmentNameOf } from '../../ui/environment';
 
 type Config = ApiSchemas['ConfigDto'];
 
-/** Only the current environment has a change stream. */
 const maxMarkedRequests = 20;
 
 /** The content of a config, or null if the environment does not have it. */

@@ -194,14 +194,12 @@ function useChangeset(family: ProjectFamily, selectedDrafts: readonly Draft[]) {
     });
     return { ...changeset, items: await Promise.all(items) };
   };
-  const queryKeys = family.accessible.map(({ id }) => ['project', id]);
   const publish = useChange(
     ({ submittedDrafts, intent }: PublishInput, header, query) => {
       const body = { ...buildChangeset(submittedDrafts), ...intent };
       return dataOf(api.POST('/v1/changesets', { params: { header, query }, body }));
     },
     {
-      invalidates: queryKeys,
       onDone: (result, { submittedDrafts }) => {
         finish(submittedDrafts);
         const isOnlyBase =
@@ -213,7 +211,7 @@ function useChangeset(family: ProjectFamily, selectedDrafts: readonly Draft[]) {
           submittedDrafts,
           {
             label: 'Undo',
-            run: () => void undoChangesets(ids, { queryKeys, successMessage: `Undid the change to ${subject}.` }),
+            run: () => void undoChangesets(ids, { successMessage: `Undid the change to ${subject}.` }),
           },
         );
       },

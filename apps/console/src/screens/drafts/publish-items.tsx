@@ -179,7 +179,7 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
   const { items, preview: previews, reverts, leftAlone, patches, warnings = [], batches = [items] } = proposal;
   const { title, submitLabel, isInitiallySelected, onClose } = options;
   const { selectableItems, selectedItems, isSelected, setSelected } = useSelection(previews, isInitiallySelected);
-  const { projectIds, affectedProjectIds, strictestProjectId } = useProjects(previews, selectedItems);
+  const { affectedProjectIds, strictestProjectId } = useProjects(previews, selectedItems);
   const [note, setNote] = useState('');
   const hasCheckboxes = previews.length > 1 || !isInitiallySelected;
   const selectedIds = new Set(selectedItems.map(idOf));
@@ -204,7 +204,6 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
     }));
     return Promise.all(requests);
   };
-  const affectedQueryKeys = [...projectIds.map((id) => ['project', id]), ['activity'], ['found']];
   // Leaving a config out is a choice, except in an undo, where it leaves a state that never existed before.
   const omittedCount = previews.length - (isUndo ? selectedItems : selectableItems).length;
   const dryRun = useChangesetsDryRun(selectedBatches.map((batch) => ({ items: batch, ...recovery })));
@@ -212,17 +211,13 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
   const publish = useAction({
     mutationFn: (intent: WriteIntent) => publishInOrder(buildChangesets().map((body) => ({ ...body, ...intent }))),
     onSuccess: (outcome) => {
-      for (const queryKey of [...affectedQueryKeys, ['changeset'], ['request']])
-        void queryClient.invalidateQueries({ queryKey });
       onClose();
-      reportOutcome(outcome, { ...options, proposal, selectedItems, omittedCount, affectedQueryKeys });
+      reportOutcome(outcome, { ...options, proposal, selectedItems, omittedCount });
     },
   });
   const finishRequests = (): void => {
     onClose();
-    if (!isSplit) return;
-    for (const queryKey of affectedQueryKeys) void queryClient.invalidateQueries({ queryKey });
-    notifyWarning('Not live yet. Publish or start each one under Change requests.');
+    if (isSplit) notifyWarning('Not live yet. Publish or start each one under Change requests.');
   };
   const selectedCount = formatCount(selectedItems.length, isUndo ? 'change' : 'config');
   return (
@@ -300,19 +295,18 @@ function useProjects(previews: readonly Item[], selectedItems: readonly Item[]) 
   // production one.
   const strictestProjectId =
     selectedItems.find(needsApproval)?.projectId ?? affectedProjectIds[0] ?? projectIds[0] ?? '';
-  return { projectIds, affectedProjectIds, strictestProjectId };
+  return { affectedProjectIds, strictestProjectId };
 }
 
 interface Submission extends PublishOptions {
   readonly proposal: Proposal;
   readonly selectedItems: readonly Item[];
   readonly omittedCount: number;
-  readonly affectedQueryKeys: readonly QueryKey[];
 }
 
 /** Reports success only if nothing is left to do. */
 function reportOutcome({ changes, publishedItems, error }: Outcome, submission: Submission): void {
-  const { proposal, selectedItems, omittedCount, affectedQueryKeys, undoLabel, successMessage } = submission;
+  const { proposal, selectedItems, omittedCount, undoLabel, successMessage } = submission;
   const { leftAlone, hasMore, changedSecrets = [], skippedKeys = [] } = proposal;
   const isUndo = leftAlone !== undefined;
   const subject = describeItems(publishedItems);
@@ -325,7 +319,7 @@ function reportOutcome({ changes, publishedItems, error }: Outcome, submission: 
     changedSecrets.length > 0 && `Secrets are not rolled back. Set these again: ${changedSecrets.join(', ')}.`,
     hasMore && 'More configs are left. Repeat this for the rest.',
   ].filter((shortfall) => shortfall !== false);
-  const undoOptions = { queryKeys: affectedQueryKeys, successMessage: `Undid the change to ${subject}.` };
+  const undoOptions = { successMessage: `Undid the change to ${subject}.` };
   const undo =
     undoLabel === undefined
       ? undefined

@@ -80,7 +80,7 @@ const toRolloutRow = (rollout: RolloutSummary): Row => ({
 
 /** Emergencies, reviews, links, rollouts and schedules across all projects. */
 export function PendingWork() {
-  const waiting = useQuery({ ...waitingChangeRequestsQuery(), staleTime: 0 });
+  const waiting = useQuery(waitingChangeRequestsQuery());
   const { active, unfinished, requests, rollouts } = useCurrentWork();
   const reviews = waiting.data?.filter(({ actions }) => actions.includes('approve')) ?? [];
   const own =

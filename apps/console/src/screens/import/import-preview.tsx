@@ -3,7 +3,6 @@ import { useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import { Problem } from '../../api/problem';
 import { useAction } from '../../api/actions';
-import { queryClient } from '../../api/queries';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { type EditableContent, OfferSecrets } from '../../editing/secret-inputs/offer-secrets';
@@ -18,7 +17,6 @@ import { applyImport, importedText, planEditedImport, prepareRequestItems } from
 import type { ImportPlan } from './import-plan';
 
 const pageSize = 20;
-const queryKeys = [['project'], ['schemas'], ['activity']];
 
 interface ImportPreviewProps {
   readonly plan: ImportPlan;
@@ -51,7 +49,7 @@ export function ImportPreview({ plan: initialPlan, onBack, onClose }: ImportPrev
       onClose();
       notifySuccess(`Imported ${formatCount(count, 'config')}.`, {
         label: 'Undo import',
-        run: () => void undoChangesets(ids, { queryKeys, successMessage: 'Undid the import.' }),
+        run: () => void undoChangesets(ids, { successMessage: 'Undid the import.' }),
       });
     },
     onError: (error) => {
@@ -61,7 +59,6 @@ export function ImportPreview({ plan: initialPlan, onBack, onClose }: ImportPrev
           `Partly imported: ${writtenCount} of ${batches.length} changesets. Repeat the import for the rest.`,
         );
     },
-    onSettled: () => queryKeys.forEach((queryKey) => void queryClient.invalidateQueries({ queryKey })),
   });
   const buildRequests = async () =>
     (await prepareRequestItems(plan)).map((batch) => ({

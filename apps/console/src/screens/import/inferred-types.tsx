@@ -44,7 +44,6 @@ export function InferredTypes({ onChanged, ...typedFile }: TypedFile & { readonl
       return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId }, header }, body }));
     },
     {
-      invalidates: [['schema', schemaId], ['schemas']],
       successMessage: ({ name, version }) => `Published version ${version} of the schema ${name}.`,
       onDone: () => onChanged?.(),
     },

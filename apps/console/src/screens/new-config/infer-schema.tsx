@@ -31,7 +31,7 @@ export function InferSchema({ file, configKey, baseProjectId, onCreated }: Infer
       const body = { name: schema.name, ...toOwnerField(baseProjectId), content, note: `Inferred from ${configKey}` };
       return await dataOf(api.POST('/v1/schemas', { params: { header }, body }));
     },
-    { invalidates: [['schemas']], onDone: ({ id }) => onCreated(id), showsErrorsInline: true },
+    { onDone: ({ id }) => onCreated(id), showsErrorsInline: true },
   );
   return (
     <>

@@ -5,7 +5,6 @@ import type { StackProps } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
 import { useAction } from '../../api/actions';
 import { retryWrite } from '../../api/retry-write';
-import { queryClient } from '../../api/queries';
 import { useDryRun } from '../../api/dry-run';
 import { useSubject } from '../../api/subject';
 import { EditSession } from '../../editing/document/edit-session';
@@ -233,7 +232,6 @@ function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig }
     },
     onSuccess: (created) => {
       editSession.markCreated();
-      void queryClient.invalidateQueries({ queryKey: ['project', projectId, 'configs'] });
       reportPublished(`Version ${created.version} published.`, [created]);
     },
   });

@@ -23,11 +23,7 @@ export function SaveSchema({ generated, onSaved, onBack }: SaveSchemaProps) {
           body: { name, ...toOwnerField(owner), content: new JsonText(text) },
         }),
       ),
-    {
-      invalidates: [['schemas']],
-      successMessage: () => 'Schema saved. Now create the config.',
-      showsErrorsInline: true,
-    },
+    { successMessage: () => 'Schema saved. Now create the config.', showsErrorsInline: true },
   );
   return (
     <>

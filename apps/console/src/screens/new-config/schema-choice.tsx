@@ -6,7 +6,7 @@ import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { useAction } from '../../api/actions';
 import { delegationQuery } from '../../api/delegation';
-import { projectPermissionsQuery, schemaQuery, schemasQuery, queryClient } from '../../api/queries';
+import { projectPermissionsQuery, schemaQuery, schemasQuery } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { searchSchemas } from '../../api/search-schemas';
 import { JsonText } from '../../json/json-text';
@@ -49,10 +49,7 @@ function usePermissiveSchema(projectId: string, onChoose: (schemaId: string) => 
       };
       return await retryWrite((header) => dataOf(api.POST('/v1/schemas', { params: { header }, body })));
     },
-    onSuccess: ({ id }) => {
-      void queryClient.invalidateQueries({ queryKey: ['schemas'] });
-      onChoose(id);
-    },
+    onSuccess: ({ id }) => onChoose(id),
     onError: notifyError,
   });
   // Editors cannot write schemas. Where they can create configs, the built-in schema exists.

@@ -8,7 +8,6 @@ export const toRestorableProject = ({ id, name }: Pick<Restorable, 'id' | 'name'
   name,
   // Only a project without protection can be deleted.
   caveat: 'It is NOT protected, nor is any environment of it. To require approvals, open Settings › Protection.',
-  invalidates: [['projects'], ['me'], ['project']],
   restore: (newName) =>
     retryWrite((header) =>
       dataOf(

@@ -8,7 +8,7 @@ import { api, dataOf } from '../../api/client';
 import { copyableProjectsQuery, setDelegation } from '../../api/delegation';
 import { messageOf } from '../../api/problem';
 import { retryWrite } from '../../api/retry-write';
-import { currentUserQuery, queryClient } from '../../api/queries';
+import { currentUserQuery } from '../../api/queries';
 import { ErrorAlert } from '../../ui/error-alert';
 import { DialogForm } from '../../ui/form';
 import { notifyWarning } from '../../ui/notices';
@@ -45,11 +45,7 @@ export function NewProjectForm({ onCreated }: { onCreated: (project: CreatedProj
         { name, ...(description && { description }), ...(like && { like }) },
         !like && editorsCreateConfigs,
       ),
-    onSuccess: (project) => {
-      void queryClient.invalidateQueries({ queryKey: ['projects'] });
-      void queryClient.invalidateQueries({ queryKey: ['me'] });
-      onCreated(project);
-    },
+    onSuccess: (project) => onCreated(project),
   });
   return (
     <DialogForm

@@ -149,8 +149,6 @@ function usePublishPromotion(props: PromotionFormProps, plan: ReturnType<typeof 
   const { target } = props.scope;
   const { items, promotion, subject, dryRun } = plan;
   const title = truncateTitle(`Promote ${subject} to ${target.environment}`);
-  // The screens of the base project and the other environments also show the target's configs.
-  const queryKeys = [['project']];
   const publish = useChange(
     async (intent: WriteIntent, header, query) => {
       if (promotion) return promote(target.id, { ...promotion, ...(note && { note }), ...intent }, header, query);
@@ -161,14 +159,13 @@ function usePublishPromotion(props: PromotionFormProps, plan: ReturnType<typeof 
       };
     },
     {
-      invalidates: queryKeys,
       showsErrorsInline: true,
       onDone: ({ changesets, unmerged }) => {
         props.onClose();
         if (promotion) props.onPromoted?.(target);
         const ids = changesets.flatMap((changeset) => ('id' in changeset ? changeset.id : []));
         const successMessage = `Undid the promotion to ${target.environment}.`;
-        const undo = { label: 'Undo promotion', run: () => void undoChangesets(ids, { queryKeys, successMessage }) };
+        const undo = { label: 'Undo promotion', run: () => void undoChangesets(ids, { successMessage }) };
         const result = `${subject} promoted to ${target.environment}.`;
         if (unmerged.length > 0)
           return notifyWarning([result, ...unmerged.map(({ message }) => message)].join(' '), undo);

@@ -49,10 +49,7 @@ async function eraseAllParts(projectId: string): Promise<void> {
 function ErasableProject({ project }: { project: ApiSchemas['DeletedProjectDto'] }) {
   const { summary, parentName } = project;
   const label = parentName === null ? summary : `${summary} (in ${parentName})`;
-  const erase = useChange(eraseAllParts, {
-    invalidates: [['erasable-projects']],
-    successMessage: () => 'History erased.',
-  });
+  const erase = useChange(eraseAllParts, { successMessage: () => 'History erased.' });
   return (
     <tr>
       <td>

@@ -46,9 +46,8 @@ export function EraseDialog({ config, version, onClose }: EraseDialogProps) {
     (versions: readonly number[], header) =>
       dataOf(api.POST(route, { params: { path: config, header }, body: { versions: [...versions] } })),
     {
-      invalidates: [['project', projectId, 'revisions', key], ['requests']],
       showsErrorsInline: true,
-      // An invalidated query would go on showing the erased content, so these are dropped.
+      // A refetching query would go on showing the erased content, so these are dropped.
       onDone: () => {
         for (const queryKey of [['project', projectId, 'revision', key], ['changeset'], ['request'], ['activity']])
           void queryClient.resetQueries({ queryKey });

@@ -74,7 +74,7 @@ function RetentionForm({ projectId, current }: { readonly projectId: string; rea
       form.reset();
       if (includesEnvironments) await changeEach(environments, ({ id }) => savePolicy(id, requested));
     },
-    { invalidates: [['project']], successMessage: () => 'Retention updated.', showsErrorsInline: true },
+    { successMessage: () => 'Retention updated.', showsErrorsInline: true },
   );
   const isUnchanged = policy.versions === current.versions && policy.days === current.days && !includesEnvironments;
   const { submit, isChecking } = useSubmitIfCurrent(form, retentionQuery(projectId).queryKey, () => {

@@ -28,7 +28,7 @@ const useControl = (requestId: string, onDone?: () => void) =>
       const params = { path: { requestId }, header };
       return cacheRollout(await dataOf(api.POST(`/v1/rollouts/{requestId}/${action}`, { params, body })));
     },
-    { invalidates: [], showsErrorsInline: onDone !== undefined, ...(onDone && { onDone }) },
+    { showsErrorsInline: onDone !== undefined, ...(onDone && { onDone }) },
   );
 
 const RolloutTarget = ({ rollout: { projectId, keys } }: { readonly rollout: Rollout }) => (

@@ -1,11 +1,10 @@
 import { Skeleton, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useInterval } from '@mantine/hooks';
 import { changeRequestQuery } from '../../api/change-requests';
 import { hasCode } from '../../api/problem';
-import { queryClient } from '../../api/queries';
 import { isActive, rolloutQuery } from '../../api/rollouts';
 import type { Rollout } from '../../api/rollouts';
 import { Empty } from '../../ui/empty';
@@ -50,11 +49,6 @@ function RolloutView({ rollout }: { readonly rollout: Rollout }) {
   // Only the members of a consumer get `owner`. They can see neither the change request nor its project.
   const isMember = owner === undefined;
   const { data: request } = useQuery({ ...changeRequestQuery(requestId), enabled: isMember });
-  // The change request's actions and the lists depend on the rollout's state.
-  useEffect(() => {
-    void queryClient.invalidateQueries({ queryKey: ['request', requestId], exact: true });
-    void queryClient.invalidateQueries({ queryKey: ['requests'] });
-  }, [state, requestId]);
   // After an edit, the change request no longer contains what was rolled out.
   const items = request && (request.rollout || state === 'finished') ? request.items : [];
   const [worstApp, ...otherApps] = listRolloutApps(rollout, useFailingApps(rollout));

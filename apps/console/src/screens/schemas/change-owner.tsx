@@ -48,7 +48,6 @@ function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { rea
       return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId }, header }, body }));
     },
     {
-      invalidates: [['schema', schemaId], ['schemas']],
       successMessage: () => `Changed the owner of ${name}.`,
       onDone: (updated) => {
         onDone(updated);

@@ -3,7 +3,6 @@ import { useDisclosure } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { queryClient } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
@@ -23,10 +22,8 @@ export function DeleteSchema({ schema }: { schema: ApiSchemas['SchemaDto'] }) {
     (_input: undefined, header) =>
       dataOf(api.DELETE('/v1/schemas/{schemaId}', { params: { path: { schemaId }, query, header } })),
     {
-      invalidates: [],
       onDone: () => {
-        // Navigate away first, or this screen would refetch the deleted schema.
-        void navigate({ to: '/schemas' }).then(() => queryClient.invalidateQueries({ queryKey: ['schemas'] }));
+        void navigate({ to: '/schemas' });
         notifySuccess(`Deleted ${name}.`, {
           label: 'Undo delete',
           run: () => void restoreDeleted(toRestorableSchema(schema)),

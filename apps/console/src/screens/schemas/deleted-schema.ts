@@ -6,7 +6,6 @@ import type { Restorable } from '../../shell/restore-deleted';
 export const toRestorableSchema = ({ id, name }: Pick<Restorable, 'id' | 'name'>): Restorable => ({
   id,
   name,
-  invalidates: [['schemas'], ['schema', id]],
   restore: (newName) =>
     retryWrite((header) =>
       dataOf(

@@ -55,12 +55,7 @@ export function NewSchemaScreen() {
       const body = { name, ...(description && { description }), ...toOwnerField(owner), content };
       return dataOf(api.POST('/v1/schemas', { params: { header }, body }));
     },
-    {
-      invalidates: [['schemas']],
-      successMessage: () => 'Schema created.',
-      onDone: () => editSession.markCreated(),
-      showsErrorsInline: true,
-    },
+    { successMessage: () => 'Schema created.', onDone: () => editSession.markCreated(), showsErrorsInline: true },
   );
   // This callback is passed to `mutate`, which skips it if this screen has unmounted. A late response therefore cannot
   // navigate the user away from another screen.

@@ -191,7 +191,6 @@ function PublishSchema({ current: { id: schemaId, version }, editSession, draft,
         }),
       ),
     {
-      invalidates: [['schema', schemaId], ['schemas']],
       successMessage: (saved) => `Published version ${saved.version} of the schema.`,
       onDone: (saved) => {
         editSession.markPublished(toBaseVersion(saved));

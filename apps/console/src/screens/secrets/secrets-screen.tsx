@@ -249,10 +249,7 @@ function RepublishNotice({ projectId, configKey: key, secret }: RepublishNoticeP
       const { version, content } = await fetchConfig();
       return publishText({ projectId, key }, version, { text: content.text, note });
     },
-    onSuccess: () => {
-      void queryClient.invalidateQueries(secretsQuery(projectId));
-      reportPublished(`Services now receive the value of ${secret} in ${key}.`, [{ projectId, key }]);
-    },
+    onSuccess: () => reportPublished(`Services now receive the value of ${secret} in ${key}.`, [{ projectId, key }]),
     onError: (error) =>
       notifyRejection(error, async () => {
         const { version, content } = await fetchConfig();

@@ -82,12 +82,7 @@ export function AddEnvironment({ parentId, onClose }: { parentId: string; onClos
     shouldDelegate: !source && (delegationChoice ?? baseDelegation?.editorsCreateConfigs ?? false),
     shouldProtect: !isBornProtected && (protectionChoice ?? isProductionName(name)),
   };
-  const create = useAction({
-    mutationFn: () => createEnvironment(parentId, environment),
-    onSuccess: () => {
-      for (const queryKey of [['project'], ['me']]) void queryClient.invalidateQueries({ queryKey });
-    },
-  });
+  const create = useAction({ mutationFn: () => createEnvironment(parentId, environment) });
   return (
     <FormDialog
       title={

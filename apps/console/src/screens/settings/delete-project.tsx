@@ -3,7 +3,7 @@ import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, dataOf } from '../../api/client';
-import { projectPermissionsQuery, queryClient } from '../../api/queries';
+import { projectPermissionsQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
@@ -27,14 +27,9 @@ export function DeleteProject({ project }: { project: Project }) {
         }),
       ),
     {
-      invalidates: [['projects'], ['me']],
       onDone: () => {
-        const navigation =
-          parentId === null || !remaining
-            ? navigate({ to: '/' })
-            : navigate({ to: '/projects/$projectId/settings/environments', params: { projectId: remaining.id } });
-        // Invalidate only after navigating away, or this screen would refetch the deleted project.
-        void navigation.then(() => queryClient.invalidateQueries({ queryKey: ['project', parentId ?? projectId] }));
+        if (parentId === null || !remaining) void navigate({ to: '/' });
+        else void navigate({ to: '/projects/$projectId/settings/environments', params: { projectId: remaining.id } });
         notifySuccess(`Deleted ${name}.`, {
           label: 'Undo delete',
           run: () => void restoreDeleted(toRestorableProject(project)),

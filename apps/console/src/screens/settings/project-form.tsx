@@ -24,7 +24,6 @@ export function ProjectForm({ project, onSaved }: { project: Project; onSaved?: 
     (body: Edits, header) =>
       dataOf(api.PATCH('/v1/projects/{projectId}', { params: { path: { projectId: project.id }, header }, body })),
     {
-      invalidates: [['project'], ['projects']],
       successMessage: ({ name }) => `Saved ${name}.`,
       onDone: (saved) => {
         queryClient.setQueryData(projectQuery(saved.id).queryKey, saved);

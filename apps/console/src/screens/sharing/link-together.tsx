@@ -4,7 +4,6 @@ import { formatCount } from '@config-guardian/values';
 import type { WaitingLink } from '../../api/overview';
 import { useAction } from '../../api/actions';
 import { messageOf } from '../../api/problem';
-import { queryClient } from '../../api/queries';
 import { fullNameOf, ProjectName } from '../../ui/environment';
 import { FormDialog } from '../../ui/form-dialog';
 import { notifySuccess } from '../../ui/notices';
@@ -38,8 +37,6 @@ export function LinkTogether({ links, onClose }: LinkTogetherProps) {
   const linking = useAction({
     mutationFn: linkEach,
     onSuccess: (refusals, attempted) => {
-      for (const queryKey of [['projects'], ['project'], ['last changes']])
-        void queryClient.invalidateQueries({ queryKey });
       setRemaining(remaining.filter((link) => refusals.has(link) || !attempted.includes(link)));
       setSelected([...refusals.keys()]);
       if (refusals.size > 0) return;

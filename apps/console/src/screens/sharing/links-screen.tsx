@@ -21,7 +21,7 @@ import { UnlinkDialog } from './unlink-dialog';
 /** Lists the configs that other projects have shared with this one, and lets an admin link and unlink them. */
 export function LinksScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/shared-configs' });
-  const query = useQuery({ ...linksQuery(projectId), staleTime: 0 });
+  const query = useQuery(linksQuery(projectId));
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const canLink = access?.permissions.includes('project.update') === true;
   const [selected, setSelected] = useState<Link>();
@@ -93,7 +93,7 @@ function LinkDialog({ projectId, link: { key, source }, onClose }: LinkDialogPro
         api.PUT('/v1/projects/{projectId}/links/{key}', { params, body: { sourceProjectId: source.projectId } }),
       );
     },
-    { invalidates: [['project']], showsErrorsInline: true, successMessage: () => `Linked ${key}.`, onDone: onClose },
+    { showsErrorsInline: true, successMessage: () => `Linked ${key}.`, onDone: onClose },
   );
   return (
     <FormDialog

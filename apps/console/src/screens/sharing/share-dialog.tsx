@@ -3,7 +3,7 @@ import { useInputState } from '@mantine/hooks';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useAction } from '../../api/actions';
-import { configQuery, currentUserQuery, allProjectsQuery, queryClient } from '../../api/queries';
+import { configQuery, currentUserQuery, allProjectsQuery } from '../../api/queries';
 import { listedNameOf } from '../../ui/environment';
 import { ErrorAlert } from '../../ui/error-alert';
 import { FormDialog } from '../../ui/form-dialog';
@@ -25,7 +25,7 @@ interface ShareDialogProps {
 /** All projects that the user can see, and the environments of the owner whose config they can share. */
 function useProjects(projectId: string, key: string) {
   const { data: user } = useQuery(currentUserQuery());
-  const query = useQuery({ ...allProjectsQuery(), staleTime: 0 });
+  const query = useQuery(allProjectsQuery());
   const projects = query.data ?? [];
   const isAdminOf = ({ myRole }: Project): boolean => user?.isAdmin === true || myRole === 'admin';
   const ownerBaseId = baseIdOf(projects.find(({ id }) => id === projectId) ?? { id: projectId, parentId: null });
@@ -71,7 +71,6 @@ export function ShareDialog({ projectId, configKey, onClose }: ShareDialogProps)
       for (const target of targets) outcomes.push(await shareAndLink(configKey, target));
       return outcomes;
     },
-    onSettled: () => void queryClient.invalidateQueries({ queryKey: ['project'] }),
   });
   return (
     <FormDialog

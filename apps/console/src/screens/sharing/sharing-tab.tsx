@@ -25,7 +25,7 @@ function describeState({ isLinked, isConsumerDeleted }: Share): string {
 
 /** Lists the consumers of a config, and lets an admin share and unshare it. */
 export function SharingTab({ current: { projectId, key } }: { readonly current: ApiSchemas['ConfigDto'] }) {
-  const query = useQuery({ ...sharesQuery(projectId, key), staleTime: 0 });
+  const query = useQuery(sharesQuery(projectId, key));
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const canShare = access?.permissions.includes('project.update') === true;
   const [isSharing, shareDialog] = useDisclosure();
@@ -98,7 +98,6 @@ function UnshareDialog({ projectId, share: { key, consumer, isLinked }, onClose 
       return dataOf(api.DELETE('/v1/projects/{projectId}/shares/{key}/{consumerId}', { params }));
     },
     {
-      invalidates: [['project']],
       showsErrorsInline: true,
       successMessage: () => `${key} is no longer shared with ${consumerName}.`,
       onDone: onClose,

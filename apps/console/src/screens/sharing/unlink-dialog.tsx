@@ -35,7 +35,6 @@ export function UnlinkDialog({ projectId, link: { key, source, until }, onClose 
       return dataOf(api.DELETE('/v1/projects/{projectId}/links/{key}', { params }));
     },
     {
-      invalidates: [['project']],
       showsErrorsInline: true,
       successMessage: () => (keeps ? `Unlinked ${key}. You can now change it here.` : `Unlinked and deleted ${key}.`),
       onDone: onClose,

@@ -17,8 +17,6 @@ export interface Membership {
   readonly user: { readonly id: string; readonly email: string };
 }
 
-/** Administrators can change their own teams, and with them their roles and their Home. */
-const invalidates = [['teams'], ['me'], ['project'], ['projects']];
 const route = '/v1/teams/{teamId}/members/{userId}';
 const pathOf = ({ team, user }: Membership) => ({ teamId: team.id, userId: user.id });
 
@@ -40,7 +38,7 @@ export function useAddToTeam() {
   const { ask, dialog } = useConfirmDialog();
   const add = useChange(
     (membership: Membership, header) => dataOf(api.PUT(route, { params: { path: pathOf(membership), header } })),
-    { invalidates, successMessage: (_result, { team, user }) => `${user.email} is now in ${team.name}.` },
+    { successMessage: (_result, { team, user }) => `${user.email} is now in ${team.name}.` },
   );
   const start = useAction({
     mutationFn: async ({ onSuccess, ...membership }: Membership & { readonly onSuccess: () => void }) => {
@@ -59,7 +57,7 @@ export function RemoveFromTeam({ target, ...membership }: Membership & { readonl
   const { team, user } = membership;
   const remove = useChange(
     (_input: undefined, header) => dataOf(api.DELETE(route, { params: { path: pathOf(membership), header } })),
-    { invalidates, successMessage: () => `${user.email} was removed from ${team.name}.` },
+    { successMessage: () => `${user.email} was removed from ${team.name}.` },
   );
   return (
     <ConfirmButton

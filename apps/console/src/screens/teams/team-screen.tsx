@@ -25,7 +25,7 @@ type TeamDetail = ApiSchemas['TeamDetailDto'];
 
 export function TeamScreen() {
   const { teamId } = useParams({ from: '/teams/$teamId' });
-  const query = useQuery({ ...teamQuery(teamId), staleTime: 0 });
+  const query = useQuery(teamQuery(teamId));
   const { data: currentUser } = useQuery(currentUserQuery());
   if (hasCode(query.error, 'team-not-found'))
     return (
@@ -130,11 +130,7 @@ function DeleteTeam({ team: { id: teamId, name } }: { team: TeamDetail }) {
   const navigate = useNavigate();
   const remove = useChange(
     (_input: undefined, header) => dataOf(api.DELETE('/v1/teams/{teamId}', { params: { path: { teamId }, header } })),
-    {
-      invalidates: [['teams', 'list']],
-      successMessage: () => `Deleted ${name}.`,
-      onDone: () => void navigate({ to: '/teams' }),
-    },
+    { successMessage: () => `Deleted ${name}.`, onDone: () => void navigate({ to: '/teams' }) },
   );
   return (
     <ConfirmButton

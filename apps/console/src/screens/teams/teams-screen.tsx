@@ -91,7 +91,7 @@ function CreateTeam({ onClose }: { onClose: () => void }) {
   const navigate = useNavigate();
   const create = useChange(
     (_input: undefined, header) => dataOf(api.POST('/v1/teams', { params: { header }, body: { name } })),
-    { invalidates: [['teams']], showsErrorsInline: true },
+    { showsErrorsInline: true },
   );
   const onSuccess = ({ id: teamId }: { readonly id: string }): void =>
     void navigate({ to: '/teams/$teamId', params: { teamId } });

@@ -10,7 +10,6 @@ import { UserText } from '../../ui/user-text';
 export function PendingRequests({ userId }: { userId: string }) {
   const { data, error } = useQuery({
     queryKey: ['requests', 'created by', userId],
-    staleTime: 0,
     queryFn: ({ signal }) =>
       dataOf(api.GET('/v1/requests', { params: { query: { createdBy: userId, limit: 200 } }, signal })),
   });

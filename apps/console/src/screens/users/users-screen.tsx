@@ -34,7 +34,6 @@ const toRestorableUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'ema
   id,
   name: email,
   nameLabel: 'New email',
-  invalidates: [['users']],
   restore: (newEmail) =>
     retryWrite((header) =>
       dataOf(
@@ -68,7 +67,6 @@ function AllUsers({ currentUserId }: { readonly currentUserId: string }) {
     ({ id: userId }: ApiSchemas['UserDto'], header) =>
       dataOf(api.DELETE('/v1/users/{userId}', { params: { path: { userId }, header } })),
     {
-      invalidates: [['users'], ['teams']],
       onDone: (_result, user) =>
         notifySuccess('User deleted.', {
           label: 'Undo delete',
@@ -190,12 +188,7 @@ function CreateUser({ onClose }: { onClose: () => void }) {
   const create = useChange(
     (_input: undefined, header) =>
       dataOf(api.POST('/v1/users', { params: { header }, body: { email, password, isAdmin, ...(name && { name }) } })),
-    {
-      invalidates: [['users']],
-      successMessage: (user) => `${user.email} can sign in now.`,
-      onDone: onClose,
-      showsErrorsInline: true,
-    },
+    { successMessage: (user) => `${user.email} can sign in now.`, onDone: onClose, showsErrorsInline: true },
   );
   return (
     <FormDialog
@@ -248,12 +241,7 @@ function EditUser({ user, onClose }: EditUserProps) {
   const updateUser = useChange(
     (_input: undefined, header) =>
       dataOf(api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body })),
-    {
-      invalidates: [['users'], ['me'], ['tokens']],
-      successMessage: () => `Updated ${email}.`,
-      onDone: onClose,
-      showsErrorsInline: true,
-    },
+    { successMessage: () => `Updated ${email}.`, onDone: onClose, showsErrorsInline: true },
   );
   const { submit, isChecking } = useSubmitIfCurrent(form, ['users'], () => updateUser.mutate(undefined));
   return (

@@ -31,7 +31,7 @@ export const DeletedConfigsDialog = ({ family, onClose }: { family: ProjectFamil
 );
 
 function DeletedConfigs({ projectId }: { projectId: string }) {
-  const list = useInfiniteQuery({ ...deletedConfigsQuery(projectId), staleTime: 0 });
+  const list = useInfiniteQuery(deletedConfigsQuery(projectId));
   return (
     <Stack gap="xs">
       <QueryView query={list} height={80}>

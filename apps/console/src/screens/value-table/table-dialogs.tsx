@@ -1,8 +1,6 @@
 import { lazy, useEffect, useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
-import { queryClient } from '../../api/queries';
 import { Dialog } from '../../ui/dialog';
-import { valuesRevisionQuery } from '../../api/values';
 import type { ProjectFamily } from '../../ui/project-family';
 import { PromoteDialog } from '../promotion/promote-dialog';
 import { AddEnvironment } from '../settings/add-environment';
@@ -33,17 +31,16 @@ interface TableDialogsProps {
   readonly onClose: () => void;
 }
 
-/** Shows the table's open dialog. Closing it refreshes the table and returns the focus. */
+/** Shows the table's open dialog. Closing it returns the focus. */
 export function TableDialogs({ family, dialog, onClose }: TableDialogsProps) {
   const { current } = family;
   const [opener] = useState(() => document.activeElement);
   useEffect(
     () => () => {
-      void queryClient.invalidateQueries(valuesRevisionQuery(current.id));
       const next = opener instanceof HTMLElement && opener.isConnected ? opener : document.getElementById('content');
       next?.focus({ preventScroll: true });
     },
-    [opener, current.id],
+    [opener],
   );
   switch (dialog.type) {
     case 'drafts':

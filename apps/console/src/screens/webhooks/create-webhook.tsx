@@ -32,7 +32,6 @@ export function CreateWebhook({ projectId, onClose }: { projectId: string; onClo
         }),
       ),
     {
-      invalidates: [['project', projectId, 'webhooks']],
       showsErrorsInline: true,
       // Chat services do not verify signatures, so there is no secret to copy.
       onDone: ({ format }) => void (isChatFormat(format) && onClose()),

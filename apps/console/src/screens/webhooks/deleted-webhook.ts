@@ -13,7 +13,6 @@ export const toRestorableWebhook = ({
 }: Pick<ApiSchemas['WebhookDto'], 'id' | 'projectId' | 'url' | 'format'>): Restorable => ({
   id,
   name: webhookLabel({ url, format }),
-  invalidates: [['project', projectId, 'webhooks']],
   restore: () =>
     retryWrite((header) =>
       dataOf(

@@ -60,10 +60,7 @@ function Row(props: DeliveryProps) {
   const redeliver = useChange(
     (deliveryId: string, header) =>
       dataOf(api.POST(route, { params: { path: { projectId, webhookId, deliveryId }, header } })),
-    {
-      invalidates: [['project', projectId, 'deliveries', webhookId]],
-      successMessage: () => describeQueued('Redelivery', isOnHold),
-    },
+    { successMessage: () => describeQueued('Redelivery', isOnHold) },
   );
   return (
     <>

@@ -8,7 +8,7 @@ import type { ApiSchemas } from '../../api/client';
 import { Dialog } from '../../ui/dialog';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { queryClient, webhookQuery } from '../../api/queries';
+import { webhookQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { restoreDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
@@ -155,36 +155,22 @@ function useWebhookActions({ current, onRotated }: WebhookProps) {
   const { projectId, id: webhookId } = current;
   const navigate = useNavigate();
   const path = { projectId, webhookId };
-  const affectedQueryKeys = [
-    ['project', projectId, 'webhooks'],
-    ['project', projectId, 'deliveries', webhookId],
-  ];
   const route = '/v1/projects/{projectId}/webhooks/{webhookId}';
   const setEnabled = useChange(
     (next: boolean, header) => dataOf(api.PATCH(route, { params: { path, header }, body: { enabled: next } })),
-    {
-      invalidates: affectedQueryKeys,
-      successMessage: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.'),
-    },
+    { successMessage: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.') },
   );
   const sendTestEvent = useChange(
     (_input: undefined, header) => dataOf(api.POST(`${route}/test`, { params: { path, header } })),
-    {
-      invalidates: affectedQueryKeys,
-      successMessage: () => describeQueued('Test event', current.retryAfter !== undefined),
-    },
+    { successMessage: () => describeQueued('Test event', current.retryAfter !== undefined) },
   );
   const rotateSecret = useChange(
     (_input: undefined, header) => dataOf(api.POST(`${route}/rotate-secret`, { params: { path, header } })),
-    { invalidates: affectedQueryKeys, onDone: onRotated },
+    { onDone: onRotated },
   );
   const remove = useChange((_input: undefined, header) => dataOf(api.DELETE(route, { params: { path, header } })), {
-    invalidates: [],
     onDone: () => {
-      // Navigate away first, or this screen would refetch the deleted webhook.
-      void navigate({ to: '/projects/$projectId/webhooks', params: { projectId } }).then(() =>
-        queryClient.invalidateQueries({ queryKey: ['project', projectId, 'webhooks'] }),
-      );
+      void navigate({ to: '/projects/$projectId/webhooks', params: { projectId } });
       notifySuccess('Webhook deleted.', {
         label: 'Undo delete',
         run: () => void restoreDeleted(toRestorableWebhook(current)),
@@ -210,12 +196,7 @@ function EditWebhook({ webhook, onClose }: EditWebhookProps) {
           body: { ...edits, description: description === '' ? null : description },
         }),
       ),
-    {
-      invalidates: [['project', projectId, 'webhooks']],
-      successMessage: () => 'Webhook updated.',
-      onDone: onClose,
-      showsErrorsInline: true,
-    },
+    { successMessage: () => 'Webhook updated.', onDone: onClose, showsErrorsInline: true },
   );
   return (
     <Dialog onClose={onClose} title="Edit webhook" size="lg">

@@ -1,10 +1,8 @@
 import { Alert, Group, Text } from '@mantine/core';
 import { useRouter } from '@tanstack/react-router';
-import { changeRequestQuery } from '../../../api/change-requests';
 import { useAction } from '../../../api/actions';
 import type { ChangeRequest } from '../../../api/change-requests';
 import { hasCode } from '../../../api/problem';
-import { queryClient } from '../../../api/queries';
 import { startRollout } from '../../../api/rollouts';
 import { Subject, useSubject } from '../../../api/subject';
 import { ChangeButton } from '../../../ui/change-button';
@@ -33,7 +31,6 @@ export function useStartRollout() {
     },
     onError: (error, { request: { id, hash, projectIds } }) => {
       lastFailure.set({ id, hash, error });
-      void queryClient.invalidateQueries(changeRequestQuery(id));
       const params = { projectId: projectIds[0] ?? '', requestId: id };
       void router.navigate({ to: '/projects/$projectId/requests/$requestId', params });
     },
