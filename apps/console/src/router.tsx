@@ -1,5 +1,12 @@
 import { Skeleton } from '@mantine/core';
-import { createRootRoute, createRoute, createRouter, lazyRouteComponent, redirect } from '@tanstack/react-router';
+import {
+  createRootRoute,
+  createRoute,
+  createRouter,
+  lazyRouteComponent,
+  redirect,
+  type AnyRoute,
+} from '@tanstack/react-router';
 import { consoleUrl } from './api/urls';
 import { ErrorScreen } from './shell/error-screen';
 import { NotFound } from './shell/not-found';
@@ -56,39 +63,50 @@ const newConfig = createRoute({
   component: lazyRouteComponent(() => import('./screens/new-config/new-config-screen'), 'NewConfigScreen'),
 });
 
-const projectRoutes = {
+/** The screens that exist both within a project and across all projects. */
+const sharedRoutes = <Parent extends AnyRoute>(parent: Parent) => ({
   activity: createRoute({
-    getParentRoute: () => project,
+    getParentRoute: () => parent,
     path: 'activity',
     validateSearch: readActivitySearch,
     component: lazyRouteComponent(() => import('./screens/activity/activity-screen'), 'ActivityScreen'),
   }),
-  changes: createRoute({
-    getParentRoute: () => project,
-    path: 'changes',
-    component: lazyRouteComponent(() => import('./screens/drafts/drafts-screen'), 'DraftsScreen'),
-  }),
   requests: createRoute({
-    getParentRoute: () => project,
+    getParentRoute: () => parent,
     path: 'requests',
     validateSearch: readRequestsSearch,
     component: lazyRouteComponent(() => import('./screens/change-requests/requests-screen'), 'RequestsScreen'),
   }),
   request: createRoute({
-    getParentRoute: () => project,
+    getParentRoute: () => parent,
     path: 'requests/$requestId',
     validateSearch: readRequestSearch,
     component: lazyRouteComponent(() => import('./screens/change-requests/request-screen'), 'RequestScreen'),
   }),
   rollouts: createRoute({
-    getParentRoute: () => project,
+    getParentRoute: () => parent,
     path: 'requests/rollouts',
     component: lazyRouteComponent(() => import('./screens/rollouts/rollouts-screen'), 'RolloutsScreen'),
   }),
   rollout: createRoute({
-    getParentRoute: () => project,
+    getParentRoute: () => parent,
     path: 'requests/$requestId/rollout',
     component: lazyRouteComponent(() => import('./screens/rollouts/rollout-screen'), 'RolloutScreen'),
+  }),
+  audit: createRoute({
+    getParentRoute: () => parent,
+    path: 'audit',
+    validateSearch: readAuditSearch,
+    component: lazyRouteComponent(() => import('./screens/audit/audit-screen'), 'AuditScreen'),
+  }),
+});
+
+const projectRoutes = {
+  ...sharedRoutes(project),
+  changes: createRoute({
+    getParentRoute: () => project,
+    path: 'changes',
+    component: lazyRouteComponent(() => import('./screens/drafts/drafts-screen'), 'DraftsScreen'),
   }),
   sharedConfigs: createRoute({
     getParentRoute: () => project,
@@ -156,47 +174,14 @@ const projectRoutes = {
     path: 'webhooks/$webhookId',
     component: lazyRouteComponent(() => import('./screens/webhooks/webhook-screen'), 'WebhookScreen'),
   }),
-  audit: createRoute({
-    getParentRoute: () => project,
-    path: 'audit',
-    validateSearch: readAuditSearch,
-    component: lazyRouteComponent(() => import('./screens/audit/audit-screen'), 'AuditScreen'),
-  }),
 };
 
 const globalRoutes = {
+  ...sharedRoutes(root),
   drafts: createRoute({
     getParentRoute: () => root,
     path: 'drafts',
     component: lazyRouteComponent(() => import('./screens/drafts/drafts-screen'), 'AllDraftsScreen'),
-  }),
-  activity: createRoute({
-    getParentRoute: () => root,
-    path: 'activity',
-    validateSearch: readActivitySearch,
-    component: lazyRouteComponent(() => import('./screens/activity/activity-screen'), 'ActivityScreen'),
-  }),
-  requests: createRoute({
-    getParentRoute: () => root,
-    path: 'requests',
-    validateSearch: readRequestsSearch,
-    component: lazyRouteComponent(() => import('./screens/change-requests/requests-screen'), 'RequestsScreen'),
-  }),
-  request: createRoute({
-    getParentRoute: () => root,
-    path: 'requests/$requestId',
-    validateSearch: readRequestSearch,
-    component: lazyRouteComponent(() => import('./screens/change-requests/request-screen'), 'RequestScreen'),
-  }),
-  rollouts: createRoute({
-    getParentRoute: () => root,
-    path: 'requests/rollouts',
-    component: lazyRouteComponent(() => import('./screens/rollouts/rollouts-screen'), 'RolloutsScreen'),
-  }),
-  rollout: createRoute({
-    getParentRoute: () => root,
-    path: 'requests/$requestId/rollout',
-    component: lazyRouteComponent(() => import('./screens/rollouts/rollout-screen'), 'RolloutScreen'),
   }),
   schemas: createRoute({
     getParentRoute: () => root,
@@ -243,12 +228,6 @@ const globalRoutes = {
     getParentRoute: () => root,
     path: 'teams/$teamId',
     component: lazyRouteComponent(() => import('./screens/teams/team-screen'), 'TeamScreen'),
-  }),
-  audit: createRoute({
-    getParentRoute: () => root,
-    path: 'audit',
-    validateSearch: readAuditSearch,
-    component: lazyRouteComponent(() => import('./screens/audit/audit-screen'), 'AuditScreen'),
   }),
   accessReview: createRoute({
     getParentRoute: () => root,

@@ -7,14 +7,6 @@ type InputError = ApiSchemas['InputErrorDto'];
 export const isDirectWriteError = ({ keyword = '' }: InputError): boolean =>
   ['approval-required', 'stages-required', 'rollout-running'].includes(keyword);
 
-/** Also covers the size guard, because the server's proposals do not take a confirmation. */
-export const isPolicyError = (error: InputError): boolean =>
-  isDirectWriteError(error) || error.keyword === 'suspicious-change';
-
-/** On an item of a change request, these errors mean that it cannot be published as it is. */
-export const isSafeguardError = ({ keyword }: InputError): boolean =>
-  keyword === 'stages-required' || keyword === 'suspicious-change';
-
 /** The server names an API field together with its flag, as in `"confirm": true (cg: --confirm)`. Keeps only the flag. */
 export const withFlagNames = (message: string): string =>
   message.replace(/"\w+"(?:: true)? \(cg: (--[a-z-]+)\)/g, '$1');

@@ -20,12 +20,6 @@ export const closedStates: readonly (ChangeRequestState | undefined)[] = ['publi
 export const isPublicationOverdue = ({ state, publishAt, publishOnApproval, rollout }: ChangeRequest): boolean =>
   state === 'approved' && publishOnApproval === true && publishAt === null && !rollout;
 
-/** For example, `1 of 2`, or `15 of 25 projects` if several projects require approvals. */
-export const formatApprovals = ({ approvals, approvalsNeeded, approvalProgress: progress }: ChangeRequest): string =>
-  progress
-    ? `${progress.approvedProjects} of ${progress.projects} projects`
-    : `${approvals.length} of ${approvalsNeeded}`;
-
 /** The configs that get a new version when the change request is published. */
 export const configsOf = ({
   items,

@@ -1,7 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { fetchAllPages } from './queries';
+import { allPagesQuery } from './queries';
 import { retryWrite } from './retry-write';
 
 export type Delegation = ApiSchemas['DelegationDto'];
@@ -21,11 +21,7 @@ export const setDelegation = (projectId: string, body: Partial<Delegation>): Pro
 
 /** The projects whose setup the user can copy into a new project. */
 export const copyableProjectsQuery = () =>
-  queryOptions({
-    queryKey: ['projects', 'copyable'],
-    queryFn: ({ signal }) =>
-      fetchAllPages((cursor) => {
-        const query = { copyable: true, sort: 'name', limit: 200, cursor } as const;
-        return dataOf(api.GET('/v1/projects', { params: { query }, signal }));
-      }),
+  allPagesQuery(['projects', 'copyable'], (cursor, signal) => {
+    const query = { copyable: true, sort: 'name', limit: 200, cursor } as const;
+    return dataOf(api.GET('/v1/projects', { params: { query }, signal }));
   });

@@ -81,6 +81,10 @@ export async function fetchAllPages<Item>(
   return items;
 }
 
+/** A list that is known to be short, so all of its pages are loaded together. */
+export const allPagesQuery = <Item>(...[queryKey, fetchPage]: Parameters<typeof pagedQuery<Item>>) =>
+  queryOptions({ queryKey, queryFn: ({ signal }) => fetchAllPages((cursor) => fetchPage(cursor, signal)) });
+
 const byName = { sort: 'name' } as const;
 const collator = new Intl.Collator('en', { numeric: true, sensitivity: 'base' });
 
@@ -148,13 +152,9 @@ export const environmentsQuery = (projectId: string) =>
 
 /** All members of a project. */
 export const allMembersQuery = (projectId: string) =>
-  queryOptions({
-    queryKey: ['project', projectId, 'roles', 'all'],
-    queryFn: ({ signal }) =>
-      fetchAllPages((cursor) => {
-        const params = { path: { projectId }, query: { limit: 200, cursor } };
-        return dataOf(api.GET('/v1/projects/{projectId}/roles', { params, signal }));
-      }),
+  allPagesQuery(['project', projectId, 'roles', 'all'], (cursor, signal) => {
+    const params = { path: { projectId }, query: { limit: 200, cursor } };
+    return dataOf(api.GET('/v1/projects/{projectId}/roles', { params, signal }));
   });
 
 /** With a key, omits the instances that are known not to watch that config. */

@@ -1,20 +1,15 @@
-import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { fetchAllPages } from './queries';
+import { allPagesQuery } from './queries';
 
 export type Share = ApiSchemas['ShareDto'];
 export type Link = ApiSchemas['LinkDto'];
 
 /** The shares of one config, or of all configs of the project. */
 export const sharesQuery = (projectId: string, key?: string) =>
-  queryOptions({
-    queryKey: ['project', projectId, 'shares', key],
-    queryFn: ({ signal }) =>
-      fetchAllPages((cursor) => {
-        const params = { path: { projectId }, query: { key, limit: 200, cursor } };
-        return dataOf(api.GET('/v1/projects/{projectId}/shares', { params, signal }));
-      }),
+  allPagesQuery(['project', projectId, 'shares', key], (cursor, signal) => {
+    const params = { path: { projectId }, query: { key, limit: 200, cursor } };
+    return dataOf(api.GET('/v1/projects/{projectId}/shares', { params, signal }));
   });
 
 /** Whether a change of the config reaches this consumer. */
@@ -22,11 +17,7 @@ export const isInEffect = ({ isLinked, isConsumerDeleted }: Share): boolean => i
 
 /** The configs that other projects have shared with this one, whether or not it links them. */
 export const linksQuery = (projectId: string) =>
-  queryOptions({
-    queryKey: ['project', projectId, 'links'],
-    queryFn: ({ signal }) =>
-      fetchAllPages((cursor) => {
-        const params = { path: { projectId }, query: { limit: 200, cursor } };
-        return dataOf(api.GET('/v1/projects/{projectId}/links', { params, signal }));
-      }),
+  allPagesQuery(['project', projectId, 'links'], (cursor, signal) => {
+    const params = { path: { projectId }, query: { limit: 200, cursor } };
+    return dataOf(api.GET('/v1/projects/{projectId}/links', { params, signal }));
   });

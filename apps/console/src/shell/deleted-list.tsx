@@ -42,12 +42,7 @@ export function DeletedList<Item extends Deletion>({ query, toRestorable, render
                 {restorableUntil && <ClockTime time={restorableUntil} />}
               </td>
               <td className="col-narrow">
-                <RowButton
-                  label="Restore"
-
-                  target={deleted.name}
-                  onClick={() => void restoreDeleted(deleted)}
-                />
+                <RowButton label="Restore" target={deleted.name} onClick={() => void restoreDeleted(deleted)} />
               </td>
             </tr>
           );

@@ -1,4 +1,4 @@
-import { Button, Group, Stack, TextInput } from '@mantine/core';
+import { Stack, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
@@ -7,7 +7,7 @@ import type { DeletionPreview } from '../api/deletion';
 import { Dialog } from '../ui/dialog';
 import { useConfirmation } from '../ui/use-confirmation';
 import { deletionPreviewQuery } from '../api/deletion';
-import { currentUserQuery, instancesQuery } from '../api/queries';
+import { instancesQuery } from '../api/queries';
 import { QueryView } from '../ui/query-view';
 import { ChangeButton } from '../ui/change-button';
 import { EnvironmentBadge, isProduction, ProjectName } from '../ui/environment';
@@ -18,6 +18,8 @@ import type { Target } from '../ui/target-summary';
 import { UserText } from '../ui/user-text';
 import { Form } from '../ui/form';
 import { MissingInstances, untrackedReadsNote } from '../editing/publishing/connected-instances';
+import { DialogButtons } from '../ui/dialog-buttons';
+import { useCanOpen } from '../api/use-permission';
 
 /** Environments count as projects. `other` covers resources that no service reads, such as users. */
 type Kind = 'project' | 'config' | 'other';
@@ -100,14 +102,11 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose, ...
           />
         )}
         {footer?.(isConfirmed) ?? (
-          <Group justify="flex-end">
-            <Button variant="default" onClick={onClose} data-autofocus={!requiresName || undefined}>
-              Cancel
-            </Button>
+          <DialogButtons onCancel={onClose} isCancelFocused={!requiresName}>
             <ChangeButton type="submit" color="red" disabled={!isConfirmed} loading={isRunning}>
               Delete
             </ChangeButton>
-          </Group>
+          </DialogButtons>
         )}
       </Stack>
     </Form>
@@ -145,9 +144,8 @@ interface EnvironmentReadersProps {
 
 /** The preview counts the readers of every environment. Their apps are named only where the user has a role. */
 function EnvironmentReaders({ environment: { projectId, name, instances }, configKey }: EnvironmentReadersProps) {
-  const { data: currentUser } = useQuery(currentUserQuery());
-  const canRead = currentUser?.isAdmin === true || currentUser?.roles.some((role) => role.projectId === projectId);
-  const { data } = useQuery({ ...instancesQuery(projectId, configKey), enabled: instances > 0 && canRead === true });
+  const canOpen = useCanOpen();
+  const { data } = useQuery({ ...instancesQuery(projectId, configKey), enabled: instances > 0 && canOpen(projectId) });
   const apps = [...new Set(data?.items.flatMap(({ app, lost }) => (lost ? [] : app)))];
   return (
     <li>

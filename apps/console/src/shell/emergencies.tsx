@@ -7,7 +7,7 @@ import { useChange } from '../ui/use-change';
 import { ChangeButton } from '../ui/change-button';
 import { environmentNameOf } from '../ui/environment';
 import { Icon } from '../ui/icons';
-import { InlineLink } from '../ui/links';
+import { InlineLink, RequestLink } from '../ui/links';
 import { Person } from '../ui/people';
 import { RelativeTime } from '../ui/relative-time';
 import { UserText } from '../ui/user-text';
@@ -60,10 +60,8 @@ function Emergency({ projectId, heading, request, otherCount }: EmergencyProps) 
       <span>
         <strong>{heading}</strong>{' '}
         <span>
-          <InlineLink to="/projects/$projectId/requests/$requestId" params={{ projectId, requestId }}>
-            <UserText>{title}</UserText>
-          </InlineLink>{' '}
-          by <Person id={createdBy} name={createdByName} />, <RelativeTime time={createdAt} />:{' '}
+          <RequestLink projectId={projectId} requestId={requestId} label={title} /> by{' '}
+          <Person id={createdBy} name={createdByName} />, <RelativeTime time={createdAt} />:{' '}
           <UserText>{shorten(emergency ?? '', maxReasonLength)}</UserText>
           {otherCount > 0 && (
             <>

@@ -1,4 +1,4 @@
-import { Button, Group, Stack, TextInput } from '@mantine/core';
+import { Button, Stack, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useChange } from '../ui/use-change';
 import { Dialog } from '../ui/dialog';
@@ -7,6 +7,7 @@ import { UserText } from '../ui/user-text';
 import { Form } from '../ui/form';
 import type { Restorable } from './restore-deleted';
 import { nameConflict, notifyRestored } from './restore-deleted';
+import { DialogButtons } from '../ui/dialog-buttons';
 
 /**
  * Asks for a new name if the old name is in use. The dialog is part of the shell, because the Undo button of a
@@ -15,7 +16,7 @@ import { nameConflict, notifyRestored } from './restore-deleted';
 export function RestoreConflictDialog({ deleted }: { deleted: Restorable }) {
   const [name, setName] = useInputState('');
   const close = (): void => nameConflict.set(undefined);
-  const change = useChange((_input: undefined) => deleted.restore(name), {
+  const change = useChange((_input: undefined, header) => deleted.restore(header, name), {
     onDone: () => {
       close();
       notifyRestored(deleted, name);
@@ -31,14 +32,11 @@ export function RestoreConflictDialog({ deleted }: { deleted: Restorable }) {
           </p>
           <TextInput label={deleted.nameLabel ?? 'New name'} required data-autofocus value={name} onChange={setName} />
           {change.error && <ErrorAlert error={change.error} />}
-          <Group justify="flex-end">
-            <Button variant="default" onClick={close}>
-              Cancel
-            </Button>
+          <DialogButtons onCancel={close}>
             <Button type="submit" loading={change.isPending}>
               Restore
             </Button>
-          </Group>
+          </DialogButtons>
         </Stack>
       </Form>
     </Dialog>

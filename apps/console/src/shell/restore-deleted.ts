@@ -1,6 +1,7 @@
 import { hasCode } from '../api/problem';
 import { Subject } from '../api/subject';
 import { notifySuccess, notifyError, notifyWarning } from '../ui/notices';
+import { retryWrite, type IdempotencyHeader } from '../api/retry-write';
 
 /** A deleted resource that can be restored. */
 export interface Restorable {
@@ -11,7 +12,7 @@ export interface Restorable {
   /** Names anything that the user still has to restore. */
   readonly caveat?: string;
   /** Sends the restore request, optionally with a new name. */
-  readonly restore: (name?: string) => Promise<unknown>;
+  readonly restore: (header: IdempotencyHeader, name?: string) => Promise<unknown>;
 }
 
 /** The resource that needs a new name, because its old one has been reused. */
@@ -24,10 +25,13 @@ export function notifyRestored({ caveat }: Restorable, name: string): void {
 
 export async function restoreDeleted(deleted: Restorable): Promise<void> {
   try {
-    await deleted.restore();
+    await retryWrite((header) => deleted.restore(header));
     notifyRestored(deleted, deleted.name);
   } catch (error) {
     if (hasCode(error, 'name-taken') || hasCode(error, 'email-taken')) nameConflict.set(deleted);
     else notifyError(error);
   }
 }
+
+export const notifyDeleted = (message: string, deleted: Restorable): void =>
+  notifySuccess(message, { label: 'Undo delete', run: () => void restoreDeleted(deleted) });

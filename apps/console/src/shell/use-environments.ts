@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { environmentsQuery, projectPermissionsQuery, projectQuery } from '../api/queries';
 import type { Project } from '../ui/project-family';
+import { messageOf } from '../api/problem';
 
 /** Lists the environments that a project admin's change leaves untouched. Empty for other users and in environments. */
 export function useEnvironments(projectId: string): readonly Project[] {
@@ -20,11 +21,7 @@ export async function changeEach(
   for (const environment of environments)
     await change(environment).then(
       () => saved.push(environment.name),
-      (error: unknown) => {
-        failures.push(
-          `Could not change ${environment.name}: ${error instanceof Error ? error.message : String(error)}`,
-        );
-      },
+      (error: unknown) => failures.push(`Could not change ${environment.name}: ${messageOf(error)}`),
     );
   if (failures.length > 0) throw new Error(`Saved only in ${saved.join(', ')}. ${failures.join(' ')}`);
 }

@@ -1,7 +1,8 @@
-import { Button, Group, Stack, Text } from '@mantine/core';
+import { Button, Stack, Text } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { Dialog } from './dialog';
 import { useConfirmation } from './use-confirmation';
+import { DialogButtons } from './dialog-buttons';
 
 interface ConfirmDialogProps {
   readonly isOpen: boolean;
@@ -30,14 +31,11 @@ export function ConfirmDialog({
     <Dialog opened={isOpen} onClose={onClose} title={`${[label, target].filter(Boolean).join(' ')}?`}>
       <Stack>
         <Text component="div">{children}</Text>
-        <Group justify="flex-end">
-          <Button variant="default" onClick={onClose} data-autofocus>
-            Cancel
-          </Button>
+        <DialogButtons onCancel={onClose} isCancelFocused>
           <Button color="red" disabled={!isReady} loading={isRunning} onClick={confirm}>
             {label}
           </Button>
-        </Group>
+        </DialogButtons>
       </Stack>
     </Dialog>
   );

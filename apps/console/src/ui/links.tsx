@@ -4,6 +4,7 @@ import { createLink } from '@tanstack/react-router';
 import type { AnchorHTMLAttributes, ReactNode, Ref } from 'react';
 import type { IconName } from './icons';
 import { Icon } from './icons';
+import { UserText } from './user-text';
 
 type WithAnchorProps<Props> = Props &
   Omit<AnchorHTMLAttributes<HTMLAnchorElement>, keyof Props> & { ref?: Ref<HTMLAnchorElement> };
@@ -28,4 +29,38 @@ export const NavigationLink = createLink(
       {children}
     </a>
   ),
+);
+
+/** The link from a detail screen to its list, for the `back` of a `Screen`. */
+export const BackLink = createLink(({ label, ...props }: WithAnchorProps<{ readonly label: string }>) => (
+  <div className="back">
+    <Icon name="back" size={14} />
+    <Anchor inherit {...props}>
+      {label}
+    </Anchor>
+  </div>
+));
+
+interface ConfigLinkProps extends Pick<AnchorProps, 'fw' | 'underline' | 'inherit'> {
+  readonly config: { readonly projectId: string; readonly key: string };
+  readonly search?: { readonly tab: 'history'; readonly from?: number; readonly to?: number };
+}
+
+/** A config's key, as a link to the config. */
+export const ConfigLink = ({ config: { projectId, key }, ...props }: ConfigLinkProps) => (
+  <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} {...props}>
+    <UserText isCode>{key}</UserText>
+  </TextLink>
+);
+
+interface RequestLinkProps {
+  readonly projectId: string;
+  readonly requestId: string;
+  readonly label: string;
+}
+
+export const RequestLink = ({ label, ...params }: RequestLinkProps) => (
+  <InlineLink to="/projects/$projectId/requests/$requestId" params={params}>
+    <UserText>{label}</UserText>
+  </InlineLink>
 );

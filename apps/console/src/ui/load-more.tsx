@@ -1,6 +1,7 @@
 import { Button, Center, Loader } from '@mantine/core';
 import { useIntersection } from '@mantine/hooks';
 import { useEffect } from 'react';
+import { QueryView, type QueryViewProps } from './query-view';
 
 interface LoadMoreProps {
   readonly hasNextPage: boolean;
@@ -38,3 +39,15 @@ export function LoadMore({
     </Center>
   );
 }
+
+interface PagedViewProps<Data> extends QueryViewProps<Data> {
+  readonly query: QueryViewProps<Data>['query'] & LoadMoreProps;
+}
+
+/** A `QueryView` of a paginated list, which loads further pages as the user scrolls. */
+export const PagedView = <Data,>(props: PagedViewProps<Data>) => (
+  <>
+    <QueryView {...props} />
+    <LoadMore {...props.query} />
+  </>
+);

@@ -3,6 +3,7 @@ import type { ApiSchemas } from '../api/client';
 import { projectsByIdQuery } from '../api/overview';
 import { byEnvironment, environmentsQuery, currentUserQuery, projectQuery } from '../api/queries';
 import { byStage } from './environment';
+import { combineQueries } from './query-view';
 
 export type Project = ApiSchemas['ProjectDto'];
 
@@ -79,9 +80,5 @@ export const useProjectFamily = (projectId: string | undefined): ProjectFamily |
 /** The family as a query that has data only once it is complete, for screens that act on all environments. */
 export function useCompleteFamily(projectId: string) {
   const { family, missing } = useFamilyQueries(projectId);
-  return {
-    data: missing.length === 0 ? family : undefined,
-    error: missing.find(({ error }) => error)?.error,
-    refetch: () => Promise.all(missing.map(({ refetch }) => refetch())),
-  };
+  return { ...combineQueries<unknown>(missing), data: missing.length === 0 ? family : undefined };
 }

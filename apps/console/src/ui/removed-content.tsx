@@ -1,11 +1,4 @@
-import type { ApiSchemas } from '../api/client';
-
-type RemovalReason = NonNullable<ApiSchemas['RevisionItemDto']['contentRemoved']>;
-
-export const removalLabels: Readonly<Record<RemovalReason, string>> = {
-  pruned: 'pruned by the retention policy',
-  erased: 'erased',
-};
+import { type RemovalReason, removalLabels } from '@config-guardian/values';
 
 /** Stands in for a list of changes whose content before or after is gone. */
 export const MissingChanges = ({ reason }: { readonly reason: RemovalReason }) => (

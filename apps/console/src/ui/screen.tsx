@@ -7,7 +7,6 @@ import { createContext, use } from 'react';
 import { waitingChangeRequestsQuery } from '../api/change-requests';
 import { useProjectFamily } from './project-family';
 import { fullNameOf } from './environment';
-import { Icon } from './icons';
 import { UserText } from './user-text';
 
 /** Lets a layout add a row below the heading of the screens inside it. */
@@ -17,7 +16,7 @@ interface ScreenProps {
   readonly title: string;
   /** Whether the title is user-provided. If so, it is wrapped in `UserText`, because it may be in any script. */
   readonly isUserText?: boolean;
-  /** A link back to the parent list. */
+  /** A `BackLink` to the parent list. */
   readonly back?: ReactNode;
   readonly subtitle?: ReactNode;
   readonly actions?: ReactNode;
@@ -39,12 +38,7 @@ export function Screen({ title, isUserText = false, back, subtitle, actions, chi
     <Stack gap="md" className="screen">
       <Group justify="space-between" align="flex-start" gap="sm">
         <Stack gap={2} className="grow">
-          {back && (
-            <div className="back">
-              <Icon name="back" size={14} />
-              {back}
-            </div>
-          )}
+          {back}
           <Title order={1} title={title}>
             {isUserText ? <UserText>{title}</UserText> : title}
           </Title>

@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core';
 import type { ReactNode } from 'react';
+import { RelativeTime } from './relative-time';
 
 interface TableProps {
   /** The column headings. `false` omits a column, so that a heading can be conditional. */
@@ -38,4 +39,18 @@ export const RowButton = ({ label, target, onClick }: RowButtonProps) => (
   <Button size="compact-sm" variant="default" aria-label={target && `${label} ${target}`} onClick={onClick}>
     {label}
   </Button>
+);
+
+interface TimeCellProps {
+  readonly time: string;
+  /** Precedes the time on a phone, where a row becomes a card without headings. */
+  readonly label?: string;
+  /** Whether a phone omits the cell. */
+  readonly isOptional?: boolean;
+}
+
+export const TimeCell = ({ time, label, isOptional = false }: TimeCellProps) => (
+  <td className={isOptional ? 'col-narrow col-optional' : 'col-narrow'} data-label={label}>
+    <RelativeTime time={time} />
+  </td>
 );

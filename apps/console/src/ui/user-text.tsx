@@ -19,3 +19,10 @@ export const UserText = ({ children, isCode = false }: { children: ReactNode; is
     {Children.map(children, (child) => (typeof child === 'string' ? revealBidiControls(child) : child))}
   </bdi>
 );
+
+/** A user's note or description, below the name that it belongs to. */
+export const UserNote = ({ text }: { readonly text: ReactNode }) => (
+  <div className="aside">
+    <UserText>{text}</UserText>
+  </div>
+);

@@ -4,15 +4,17 @@ import {
   patchesForReplacement,
   shorten,
   splitByStages,
+  isPolicyError,
+  isApprovalError,
 } from '@config-guardian/values';
 import type { Query } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
-import { errorMessage, isPolicyError } from '../../api/policy-errors';
+import { errorMessage } from '../../api/policy-errors';
 import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { opensChangeRequest } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { describeItems } from '../change-requests/change-request';
-import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
+import { approvalHint, applyOrOpenRequest } from '../change-requests/open-request';
 import type { RequestDraft } from '../change-requests/open-request';
 import type { Context } from '../shared/command';
 import { type Finding } from '../shared/risky-changes';

@@ -7,12 +7,6 @@ type ProjectApprovers = ApiSchemas['ProjectApproversDto'];
 
 const maxNamedApprovers = 5;
 
-/** For example, `1 of 2`, or `15 of 25 projects` if several projects require approvals. */
-export const formatApprovals = ({ approvals, approvalsNeeded, approvalProgress: progress }: ChangeRequest): string =>
-  progress
-    ? `${progress.approvedProjects} of ${progress.projects} projects`
-    : `${approvals.length} of ${approvalsNeeded}`;
-
 /** For example, `2 approvals`, or `approval in 25 projects`. */
 export const formatRequiredApprovals = ({ approvalsNeeded, approvalProgress }: ChangeRequest): string =>
   approvalProgress ? `approval in ${approvalProgress.projects} projects` : formatCount(approvalsNeeded, 'approval');

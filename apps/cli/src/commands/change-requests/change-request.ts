@@ -1,7 +1,14 @@
-import { countInstances, jsonText, maskPasswords, summarizePatch, formatCount } from '@config-guardian/values';
+import {
+  countInstances,
+  jsonText,
+  maskPasswords,
+  summarizePatch,
+  formatCount,
+  isSafeguardError,
+} from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
-import { errorMessage, isSafeguardError, withFlagNames } from '../../api/policy-errors';
+import { errorMessage, withFlagNames } from '../../api/policy-errors';
 import type { Output } from '../shared/output';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { describeChanges, describeSchemas } from '../shared/describe-changes';

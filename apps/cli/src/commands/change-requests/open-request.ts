@@ -1,9 +1,9 @@
-import { shorten } from '@config-guardian/values';
+import { shorten, isPolicyError, isApprovalError } from '@config-guardian/values';
 import type { Query } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { InputError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
-import { errorMessage, isPolicyError } from '../../api/policy-errors';
+import { errorMessage } from '../../api/policy-errors';
 import { confirm } from '../../terminal/prompt';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
@@ -92,9 +92,6 @@ export async function applyOrOpenRequest<Result extends object>(
 const approvalRequiredMessage =
   'Nothing was changed: this change requires approval. Add --request to open a change request, or --emergency ' +
   '"REASON" to bypass approval.';
-
-/** A dry run reports missing approval as an error on each item, alongside the real errors. */
-export const isApprovalError = ({ keyword }: InputError): boolean => keyword === 'approval-required';
 
 /** Returns a hint to append to the result of a dry run that needs approval, a rollout or a confirmation. */
 export function approvalHint(

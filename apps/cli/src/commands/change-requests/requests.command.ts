@@ -1,3 +1,4 @@
+import { formatApprovals } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
@@ -6,7 +7,6 @@ import type { Project } from '../../api/find-project';
 import { findProject } from '../../api/find-project';
 import { formatStages } from './stages/stages';
 import { loadUserNames } from '../shared/user-names';
-import { formatApprovals } from './approval-progress';
 import { commentCommand, commentsPath, deleteCommentCommand, describeComments } from './comment.commands';
 import type { Comment } from './comment.commands';
 import { expireCommand, updateCommand } from './decide-request.commands';

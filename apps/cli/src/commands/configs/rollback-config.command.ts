@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { formatCount, isSameJsonValue, shorten } from '@config-guardian/values';
+import { formatCount, isSameJsonValue, shorten, removalLabels } from '@config-guardian/values';
 import { applyProposal } from '../activity/proposal';
 import type { Proposal } from '../activity/proposal';
 import type { ApiSchemas } from '../../api/api-schemas';
@@ -20,7 +20,6 @@ import { abortCommand } from '../../terminal/command-error';
 import { type LinkedConfig, requireNoneSkipped } from '../shared/linked-configs';
 import { remindToPromote } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
-import { removalLabels } from '../shared/removed-content';
 import { reportChangedSecrets, requireNoLaterRotation } from '../secrets/changed-secrets';
 import { restoreLastGood } from './restore-last-good';
 import { requireKey } from '../../api/config-path';

@@ -32,7 +32,6 @@ export function Approvers({ changes }: { readonly changes: readonly PlannedChang
   const body = { changes: [...new Map(kinds.map((kind) => [JSON.stringify(kind), kind])).values()] };
   const query = useQuery({
     queryKey: ['approvers', body],
-    staleTime: 0,
     enabled: changes.length > 0,
     queryFn: ({ signal }) => dataOf(api.POST('/v1/approvers', { body, signal })),
   });
@@ -44,7 +43,6 @@ export function RequestApprovers({ request }: { readonly request: ChangeRequest 
   const { id: requestId, hash, projectApprovals, projectIds } = request;
   const query = useQuery({
     queryKey: ['approvers', requestId, hash, projectApprovals],
-    staleTime: 0,
     queryFn: ({ signal }) =>
       dataOf(api.GET('/v1/requests/{requestId}/approvers', { params: { path: { requestId } }, signal })),
   });

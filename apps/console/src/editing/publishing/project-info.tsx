@@ -1,8 +1,9 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
-import { currentUserQuery, projectQuery } from '../../api/queries';
+import { projectQuery, currentUserQuery } from '../../api/queries';
 import { isProduction, ProjectName } from '../../ui/environment';
 import type { NamedProject } from '../../ui/environment';
 import type { Project } from '../../ui/project-family';
+import { useCanOpen } from '../../api/use-permission';
 
 /** A project or an environment. */
 export interface ProjectInfo {
@@ -22,11 +23,10 @@ export function useProjectInfos(projectIds: readonly string[]): ProjectInfos {
     combine: (results: readonly { readonly data?: Project }[]) => results.flatMap(({ data }) => data ?? []),
   });
   const { data: currentUser } = useQuery(currentUserQuery());
+  const canOpen = useCanOpen();
   const projects = useQueries(queriesFor([...new Set(projectIds)]));
-  const canSee = (id: string | null): id is string =>
-    id !== null &&
-    (currentUser?.isAdmin === true || currentUser?.roles.some(({ projectId }) => projectId === id) === true);
-  const parents = useQueries(queriesFor([...new Set(projects.map(({ parentId }) => parentId).filter(canSee))]));
+  const parentIds = projects.flatMap(({ parentId }) => parentId ?? []).filter(canOpen);
+  const parents = useQueries(queriesFor([...new Set(parentIds)]));
   const infoOf = (project: Project): ProjectInfo => ({
     project,
     parent: parents.find(({ id }) => id === project.parentId),

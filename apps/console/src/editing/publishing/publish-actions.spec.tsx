@@ -59,8 +59,7 @@ describe('PublishActions', () => {
         canRollOut={projectIds.length === 1}
         changes={projectIds.map((projectId) => ({ projectId, operation: 'update' }))}
         onPublish={onPublish}
-        isPublishing={false}
-        error={error}
+        mutation={{ isPending: false, error }}
         buildRequest={() => ({ title: draft.title, items: [edit] })}
         onRequested={onRequested}
       />

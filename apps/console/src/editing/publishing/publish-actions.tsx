@@ -157,7 +157,7 @@ function RolloutFields({ form, projectId, ...props }: PartProps) {
   );
 }
 
-function AttemptErrors({ form, error }: PartProps) {
+function AttemptErrors({ form, mutation }: PartProps) {
   const { submitRequest, safeguardErrors, wasApprovalRequired, hasConflict, needsAlert } = form.attempt;
   return (
     <>
@@ -167,7 +167,7 @@ function AttemptErrors({ form, error }: PartProps) {
           error={new Error('This change requires approval. Your edits are not lost: request approval to continue.')}
         />
       ) : (
-        needsAlert(error) && <ErrorAlert error={error} />
+        needsAlert(mutation?.error) && <ErrorAlert error={mutation?.error} />
       )}
       {hasConflict && (
         <ErrorAlert
@@ -212,7 +212,7 @@ function Footer({ form, ref: footer, ...props }: PartProps & { readonly ref: Ref
     disabledReason: blockedReason,
     isValidated,
     disabled: disabled || !isLoaded,
-    loading: props.isPublishing || form.attempt.submitRequest.isPending || isWaiting,
+    loading: props.mutation?.isPending === true || form.attempt.submitRequest.isPending || isWaiting,
   };
   return (
     <Group justify="flex-end" gap="sm" className="foot" ref={footer}>

@@ -3,7 +3,7 @@ import { retryWrite } from '../../api/retry-write';
 import { hasCode, messageOf } from '../../api/problem';
 import type { ChangeRequestInput, ChangeRequestDetail } from '../../api/change-requests';
 import { cacheRequest, configsOf, openRequest } from '../../api/change-requests';
-import { InlineLink } from '../../ui/links';
+import { RequestLink } from '../../ui/links';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { reportPublished } from './pending-restarts';
 import { notifySuccess, notifyError, notifyWarning } from '../../ui/notices';
@@ -47,12 +47,7 @@ function notifyRequestOpened(request: ChangeRequestDetail): void {
   const message = (
     <>
       <RequestStatusText request={request} />{' '}
-      <InlineLink
-        to="/projects/$projectId/requests/$requestId"
-        params={{ projectId: request.projectIds[0] ?? '', requestId: request.id }}
-      >
-        View change request
-      </InlineLink>
+      <RequestLink projectId={request.projectIds[0] ?? ''} requestId={request.id} label="View change request" />
     </>
   );
   if (request.rollout?.state === 'halted') notifyWarning(message);

@@ -1,8 +1,9 @@
 import { pluralize } from '@config-guardian/values';
-import { Button, Group, Stack, Text } from '@mantine/core';
+import { Button, Stack, Text } from '@mantine/core';
 import type { RiskQuestion } from '../../api/risk-questions';
 import { Dialog } from '../../ui/dialog';
 import { WriteWarnings } from './write-warnings';
+import { DialogButtons } from '../../ui/dialog-buttons';
 
 /** Above the dialog that has sent the write. */
 const zIndex = 250;
@@ -16,15 +17,12 @@ export function RiskDialog({ question: { risks, answer } }: { readonly question:
       <Stack>
         <WriteWarnings warnings={risks} onRemedy={decline} />
         <Text size="sm">The change is saved only if you accept.</Text>
-        <Group justify="flex-end" gap="sm">
-          {/* It has the focus, so that a second Enter accepts nothing. */}
-          <Button variant="default" onClick={decline} data-autofocus>
-            Cancel
-          </Button>
+        {/* Cancel has the focus, so that a second Enter accepts nothing. */}
+        <DialogButtons gap="sm" onCancel={decline} isCancelFocused>
           <Button color="red" onClick={() => answer(true)}>
             Accept {pluralize(risks.length, 'risk')}
           </Button>
-        </Group>
+        </DialogButtons>
       </Stack>
     </Dialog>
   );

@@ -34,11 +34,10 @@ export interface PublishActionsProps {
   readonly label: string;
   /** Not needed if `scheduling` requires a time. */
   readonly onPublish?: (intent: WriteIntent) => void;
-  readonly isPublishing?: boolean;
   /** Its warnings are shown above the buttons. */
   readonly dryRun?: DryRun;
-  /** The error from the last attempt, if any. */
-  readonly error?: unknown;
+  /** The state of the action that `onPublish` starts. */
+  readonly mutation?: { readonly isPending: boolean; readonly error: unknown };
   /** Refreshes the preview after a write or a change request has failed with a version conflict. */
   readonly onOutdated?: () => void;
   /** Builds a change request for the same change. */
@@ -88,7 +87,8 @@ export interface PublishActionsProps {
 }
 
 /** Opens the change request, and interprets the failure of the last attempt, whether a write or a change request. */
-function useAttempt({ error, buildRequest, onRequested, ...props }: PublishActionsProps) {
+function useAttempt({ mutation, buildRequest, onRequested, ...props }: PublishActionsProps) {
+  const error = mutation?.error;
   const start = useStartRollout();
   const submitRequest = useAction({
     mutationFn: async ({ startsRollout, ...options }: Partial<ChangeRequestInput> & { startsRollout: boolean }) => {

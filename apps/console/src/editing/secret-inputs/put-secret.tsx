@@ -106,8 +106,7 @@ export function PutSecret({ projectId, name: fixedName, existing: latest, onClos
       disabledReason={disabledReason}
       disabled={pin.isOutdated}
       onPublish={save}
-      isPublishing={saveSecret.isPending}
-      error={saveSecret.error}
+      mutation={saveSecret}
       // A title is required here, but is never sent: the server names a rotation itself.
       buildRequest={() => ({ title: name })}
       sendRequest={openRotation}

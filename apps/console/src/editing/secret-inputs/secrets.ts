@@ -1,8 +1,7 @@
-import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { hasCode, Problem } from '../../api/problem';
-import { fetchAllPages, queryClient } from '../../api/queries';
+import { queryClient, allPagesQuery } from '../../api/queries';
 import { reportPublished } from '../publishing/pending-restarts';
 import { useChange } from '../../ui/use-change';
 
@@ -10,13 +9,9 @@ import { useChange } from '../../ui/use-change';
 export type Secret = ApiSchemas['SecretDto'];
 
 export const secretsQuery = (projectId: string) =>
-  queryOptions({
-    queryKey: ['project', projectId, 'secrets'],
-    queryFn: ({ signal }) =>
-      fetchAllPages((cursor) => {
-        const params = { path: { projectId }, query: { limit: 200, cursor } };
-        return dataOf(api.GET('/v1/projects/{projectId}/secrets', { params, signal }));
-      }),
+  allPagesQuery(['project', projectId, 'secrets'], (cursor, signal) => {
+    const params = { path: { projectId }, query: { limit: 200, cursor } };
+    return dataOf(api.GET('/v1/projects/{projectId}/secrets', { params, signal }));
   });
 
 interface SecretInput {

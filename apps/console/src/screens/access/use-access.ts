@@ -5,6 +5,7 @@ import { teamRolesQuery } from '../../api/teams';
 import type { Project, ProjectFamily } from '../../ui/project-family';
 import type { Member } from './roles';
 import { groupRolesQuery } from './roles';
+import { combineQueries } from '../../ui/query-view';
 
 type Grant = Pick<ApiSchemas['RoleDto'], 'role' | 'higher' | 'higherTeam'>;
 
@@ -29,7 +30,7 @@ export function useAccess(family: ProjectFamily) {
   const groups = useQueries({ queries: accessible.map(({ id }) => groupRolesQuery(id)) });
   const teams = useQueries({ queries: accessible.map(({ id }) => teamRolesQuery(id)) });
   const permissions = useQueries({ queries: accessible.map(({ id }) => projectPermissionsQuery(id)) });
-  const results = [...users, ...groups, ...teams, ...permissions];
+  const all = combineQueries<unknown>([...users, ...groups, ...teams, ...permissions]);
 
   const members = new Map<string, MemberRoles>();
   for (const [index, { id }] of accessible.entries()) {
@@ -49,9 +50,5 @@ export function useAccess(family: ProjectFamily) {
     managed,
     unmanaged: [...accessible.filter((project) => !managed.includes(project)), ...inaccessible],
   };
-  return {
-    data: results.every(({ data }) => data !== undefined) ? access : undefined,
-    error: results.find(({ error }) => error)?.error,
-    refetch: () => Promise.all(results.map(({ refetch }) => refetch())),
-  };
+  return { ...all, data: all.data && access };
 }

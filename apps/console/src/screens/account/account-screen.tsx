@@ -9,8 +9,7 @@ import { login } from '../../api/login';
 import { sessionsQuery, currentUserQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { FormDialog } from '../../ui/form-dialog';
-import { QueryView } from '../../ui/query-view';
-import { LoadMore } from '../../ui/load-more';
+import { PagedView } from '../../ui/load-more';
 import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
@@ -55,7 +54,7 @@ export function AccountScreen() {
         </Button>
       }
     >
-      <QueryView query={list}>
+      <PagedView query={list}>
         {(items) => (
           <Table columns={['Session', 'Last used', 'Signed in', 'Expires']} hasActions>
             {items.toSorted(compareCurrentFirst).map((session) => (
@@ -78,8 +77,7 @@ export function AccountScreen() {
             ))}
           </Table>
         )}
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
       <Title order={2}>API tokens</Title>
       {currentUser && <Tokens userId={currentUser.id} isAdmin={currentUser.isAdmin} />}
       {currentUser && hasPassword && (

@@ -1,5 +1,5 @@
 import { Button, Group, Select, Stack, TextInput } from '@mantine/core';
-import { useInputState, useDisclosure } from '@mantine/hooks';
+import { useInputState } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
@@ -7,28 +7,26 @@ import { api, dataOf } from '../../api/client';
 import { allProjectsQuery, apiTokensQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { FormDialog } from '../../ui/form-dialog';
-import { QueryView } from '../../ui/query-view';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { CopyableText } from '../../ui/copyable-text';
 import { listedNameOf } from '../../ui/environment';
-import { LoadMore } from '../../ui/load-more';
-import { formatDay, RelativeTime } from '../../ui/relative-time';
+import { PagedView } from '../../ui/load-more';
+import { formatDay } from '../../ui/relative-time';
 import { SearchSelect } from '../../ui/search-select';
-import { Table } from '../../ui/table';
+import { Table, TimeCell } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
+import { OpenButton } from '../../ui/dialog-buttons';
 
 /** The current user's API tokens, and the button that creates one. */
 export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }) {
-  const [isCreating, createDialog] = useDisclosure();
   return (
     <>
       <TokenTable userId={userId} owner="you" />
       <Group>
-        <Button variant="default" onClick={createDialog.open}>
-          Create token
-        </Button>
+        <OpenButton label="Create token">
+          {(onClose) => <CreateToken userId={userId} isAdmin={isAdmin} onClose={onClose} />}
+        </OpenButton>
       </Group>
-      {isCreating && <CreateToken userId={userId} isAdmin={isAdmin} onClose={createDialog.close} />}
     </>
   );
 }
@@ -61,7 +59,7 @@ export function TokenTable({ userId, owner }: { userId: string; owner: Owner }) 
   );
   return (
     <>
-      <QueryView query={list} height={80}>
+      <PagedView query={list} height={80}>
         {(items) =>
           items.length === 0 ? (
             <p>{wording.none}</p>
@@ -76,9 +74,7 @@ export function TokenTable({ userId, owner }: { userId: string; owner: Owner }) 
                   <td className="col-narrow" data-label="Last used">
                     {lastUsedOn ? formatDay(lastUsedOn) : 'never'}
                   </td>
-                  <td className="col-narrow" data-label="Expires">
-                    <RelativeTime time={expiresAt} />
-                  </td>
+                  <TimeCell time={expiresAt} label="Expires" />
                   <td className="col-narrow">
                     <ConfirmButton
                       label="Revoke"
@@ -104,8 +100,7 @@ export function TokenTable({ userId, owner }: { userId: string; owner: Owner }) 
             </Table>
           )
         }
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
     </>
   );
 }

@@ -33,18 +33,8 @@ export function ActivityFilters({ family, search, entries }: ActivityFiltersProp
       search={search}
       onChange={update}
       isInitiallyOpen={Boolean(who ?? where ?? environment ?? key)}
-      pinned={
-        hasEnvironments && (
-          <div className="filter-toggles">
-            <button
-              type="button"
-              aria-pressed={production}
-              onClick={() => update({ ...anyEnvironment, production: !production })}
-            >
-              Any production
-            </button>
-          </div>
-        )
+      production={
+        hasEnvironments && { isOn: production, toggle: () => update({ ...anyEnvironment, production: !production }) }
       }
     >
       {hasEnvironments && (

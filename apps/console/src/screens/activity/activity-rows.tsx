@@ -197,9 +197,7 @@ function RolloutEntry({ entry }: { readonly entry: RolloutActivity }) {
   return (
     <>
       <StatusBadge tone={tones[type]}>Rollout {type}</StatusBadge>{' '}
-      <RolloutLink rollout={{ projectId: place.projectId, requestId, owner }}>
-        <UserText>{title}</UserText>
-      </RolloutLink>
+      <RolloutLink rollout={{ projectId: place.projectId, requestId, owner }} label={title} />
       {type !== 'started' && type !== 'finished' && ` · stage ${stage} of ${stages.length}`}
       {reason && (
         <div>

@@ -5,9 +5,8 @@ import { activityQuery, isChange, omitsDeletedProjectsQuery } from '../../api/ac
 import { polled } from '../../api/freshness';
 import { useProjectFamily } from '../../ui/project-family';
 import { toTimeBounds } from '../../ui/timeline/time-range';
-import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
-import { LoadMore } from '../../ui/load-more';
+import { PagedView } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
 import { ActivityFilters } from './activity-filters';
 import { ActivityRows } from './activity-rows';
@@ -45,7 +44,7 @@ export function ActivityScreen() {
       }
     >
       <ActivityFilters family={family} search={search} entries={list.data?.filter(isChange) ?? []} />
-      <QueryView query={list} height={240}>
+      <PagedView query={list} height={240}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="activity" title={isFiltered ? 'No matching activity' : 'No activity yet'}>
@@ -62,8 +61,7 @@ export function ActivityScreen() {
             />
           )
         }
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
       {omitsDeletedProjects && (
         <p className="hint">
           Deleted projects and environments are not shown. Their changes remain in the system audit log.

@@ -3,11 +3,11 @@ import type { Activity } from '../../api/activity';
 import { ChangeList, toPreviewChanges } from '../../ui/change-list';
 import { fullNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
-import { TextLink } from '../../ui/links';
+import { TextLink, ConfigLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { StatusBadge } from '../../ui/status-badge';
-import { UserText } from '../../ui/user-text';
+import { UserText, UserNote } from '../../ui/user-text';
 import { ChangesetChanges } from '../audit/recorded-change';
 
 /** A larger changeset shows only its first config until it is expanded. */
@@ -38,7 +38,7 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
         shownItems.map((item) => (
           <div key={`${item.projectId} ${item.key}`} className="feed-item">
             <span>
-              <ConfigLink item={item} />{' '}
+              <ChangedConfig item={item} />{' '}
               <span className="hint">
                 <UserText>{placeLabels.get(item.projectId)}</UserText>
                 {item.source && (
@@ -68,11 +68,7 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
           )}
         </div>
       )}
-      {note !== null && note !== title && note !== emergency?.reason && (
-        <div className="aside">
-          <UserText>{note}</UserText>
-        </div>
-      )}
+      {note !== null && note !== title && note !== emergency?.reason && <UserNote text={note} />}
       {temporary && (
         <div>
           <StatusBadge tone={temporary.isLive ? 'violet' : 'gray'}>Temporary</StatusBadge>{' '}
@@ -120,7 +116,7 @@ export function OriginLink({
 const operationSuffixes: Readonly<Record<string, string>> = { create: ' created', delete: ' deleted' };
 
 /** Links to the diff of this config. */
-function ConfigLink({
+function ChangedConfig({
   item: { projectId, key, operation, version, previousVersion, contentRemoved, source },
 }: {
   item: Activity['items'][number];
@@ -129,14 +125,11 @@ function ConfigLink({
     !contentRemoved && operation !== 'delete' && previousVersion !== null && previousVersion !== version;
   return (
     <>
-      <TextLink
-        to="/projects/$projectId/configs/$key"
-        params={{ projectId, key }}
+      <ConfigLink
+        config={{ projectId, key }}
         search={{ tab: 'history', ...(isComparable && { from: previousVersion, to: version }) }}
         fw={600}
-      >
-        <UserText isCode>{key}</UserText>
-      </TextLink>
+      />
       {!source && operationSuffixes[operation]}
     </>
   );

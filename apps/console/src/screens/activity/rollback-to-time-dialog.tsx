@@ -124,10 +124,8 @@ function RolloutsToHalt({ projectId }: { readonly projectId: string }) {
       <ul className="changes">
         {rollouts.map((rollout) => (
           <li key={rollout.requestId}>
-            <RolloutLink rollout={rollout}>
-              <UserText>{rollout.title}</UserText>
-            </RolloutLink>{' '}
-            is changing <UserText isCode>{rollout.keys.join(', ')}</UserText> ({describeProgress(rollout)}).{' '}
+            <RolloutLink rollout={rollout} label={rollout.title} /> is changing{' '}
+            <UserText isCode>{rollout.keys.join(', ')}</UserText> ({describeProgress(rollout)}).{' '}
             {rollout.actions.includes('halt') && (
               <ChangeButton
                 size="compact-xs"

@@ -2,10 +2,10 @@ import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { type Activity, describeActivity } from '../../api/activity';
 import { api, dataOf } from '../../api/client';
-import { projectPermissionsQuery } from '../../api/queries';
 import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-button';
 import { fullNameOf } from '../../ui/environment';
 import { UserText } from '../../ui/user-text';
+import { usePermission } from '../../api/use-permission';
 
 interface UndoChangeProps {
   readonly change: Activity;
@@ -25,10 +25,7 @@ export function UndoChange({ change: listed, onUndo }: UndoChangeProps) {
   });
   const change = unfiltered?.items[0] ?? listed;
   const { undo, undoableSecret, isUndone, isPartlyUndone, places } = change;
-  const { data: access } = useQuery({
-    ...projectPermissionsQuery(undoableSecret?.projectId ?? ''),
-    enabled: undoableSecret !== undefined,
-  });
+  const canUndoRotation = usePermission(undoableSecret?.projectId, 'config.update');
   const isOwnerHidden = source && unfiltered && !places.some(({ projectId }) => projectId === source.projectId);
   return (
     <>
@@ -43,9 +40,7 @@ export function UndoChange({ change: listed, onUndo }: UndoChangeProps) {
           Undo
         </Button>
       )}
-      {undoableSecret && access?.permissions.includes('config.update') && (
-        <UndoRotationButton secret={undoableSecret} size="compact-xs" />
-      )}
+      {undoableSecret && canUndoRotation && <UndoRotationButton secret={undoableSecret} size="compact-xs" />}
       {isOwnerHidden && !isUndone && (
         <span className="hint">
           <UserText>To undo it, ask an editor of {fullNameOf(source)}.</UserText>

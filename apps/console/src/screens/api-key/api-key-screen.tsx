@@ -8,7 +8,6 @@ import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
 import { polled } from '../../api/freshness';
 import { Dialog } from '../../ui/dialog';
-import { projectPermissionsQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
 import { PublishTarget } from '../../editing/publishing/connected-instances';
@@ -24,6 +23,8 @@ import { UserText } from '../../ui/user-text';
 import { ConnectionStatus } from './connection-status';
 import { RadioList } from '../../ui/radio-list';
 import { FormDialog } from '../../ui/form-dialog';
+import { usePermission } from '../../api/use-permission';
+import { DialogButtons } from '../../ui/dialog-buttons';
 
 /** In seconds. */
 const gracePeriods = [
@@ -59,8 +60,7 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
       dataOf(api.GET('/v1/projects/{projectId}/api-keys', { params: { path: { projectId } }, signal })),
     ...polled('fast'),
   });
-  const { data: access } = useQuery(projectPermissionsQuery(projectId));
-  const canManage = access?.permissions.includes('api-key.regenerate') ?? false;
+  const canManage = usePermission(projectId, 'api-key.regenerate');
   const [isCreating, createDialog] = useDisclosure();
   const [isRotating, rotateDialog] = useDisclosure();
   return (
@@ -210,13 +210,7 @@ function RotateKeyDialog({ projectId, keyUse, onClose }: RotateKeyDialogProps) {
   );
   if (rotate.data)
     return (
-      <Dialog
-        size="lg"
-        onClose={onClose}
-        title="Your new API key"
-
-        showsCredential
-      >
+      <Dialog size="lg" onClose={onClose} title="Your new API key" showsCredential>
         <ApiKeyReveal apiKey={rotate.data.apiKey} onDone={onClose} />
       </Dialog>
     );
@@ -231,10 +225,7 @@ function RotateKeyDialog({ projectId, keyUse, onClose }: RotateKeyDialogProps) {
           value={gracePeriod}
           onChange={setGracePeriod}
         />
-        <Group justify="flex-end">
-          <Button variant="default" onClick={onClose}>
-            Cancel
-          </Button>
+        <DialogButtons onCancel={onClose}>
           <PublishButton
             projectId={projectId}
             onClick={() => rotate.mutate(Number(gracePeriod))}
@@ -242,7 +233,7 @@ function RotateKeyDialog({ projectId, keyUse, onClose }: RotateKeyDialogProps) {
           >
             Rotate
           </PublishButton>
-        </Group>
+        </DialogButtons>
       </Stack>
     </Dialog>
   );
@@ -261,7 +252,6 @@ function CreateKeyDialog({ projectId, onClose }: { projectId: string; onClose: (
   return (
     <FormDialog
       title={create.data ? 'Your new API key' : 'Create API key'}
-      size="lg"
       submitLabel={patterns ? 'Create key' : 'Create key for all configs'}
       mutation={create}
       onSubmit={() => create.mutate(undefined)}

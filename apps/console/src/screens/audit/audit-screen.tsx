@@ -14,10 +14,9 @@ import {
   allMembersQuery,
   usersQuery,
 } from '../../api/queries';
-import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
-import { LoadMore } from '../../ui/load-more';
+import { PagedView } from '../../ui/load-more';
 import { UserText } from '../../ui/user-text';
 import { Screen } from '../../ui/screen';
 import { StatusBadge } from '../../ui/status-badge';
@@ -103,7 +102,7 @@ function AuditLog({ projectId }: { readonly projectId: string | undefined }) {
         </Alert>
       )}
       <AuditFilters projectId={projectId} search={search} />
-      <QueryView query={list} height={240}>
+      <PagedView query={list} height={240}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="audit" title={isFiltered ? 'No matching records' : 'No records yet'} />
@@ -117,8 +116,7 @@ function AuditLog({ projectId }: { readonly projectId: string | undefined }) {
             </Timeline>
           )
         }
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
     </Screen>
   );
 }
@@ -222,19 +220,12 @@ function AuditFilters({ projectId, search }: AuditFiltersProps) {
       search={search}
       onChange={updateFilters}
       isInitiallyOpen={Boolean(search.who ?? search.what ?? search.project ?? search.config)}
-      pinned={
-        projectId === undefined && (
-          <div className="filter-toggles">
-            <button
-              type="button"
-              aria-pressed={isProductionOnly}
-              title="Records of production environments, and of changes to who can reach them"
-              onClick={() => updateFilters({ production: isProductionOnly ? '' : 'true' })}
-            >
-              Any production
-            </button>
-          </div>
-        )
+      production={
+        projectId === undefined && {
+          isOn: isProductionOnly,
+          title: 'Records of production environments, and of changes to who can reach them',
+          toggle: () => updateFilters({ production: isProductionOnly ? '' : 'true' }),
+        }
       }
     >
       <ActorFilter projectId={projectId} value={search.who ?? ''} onChange={(who) => updateFilters({ who })} />
@@ -274,11 +265,6 @@ function ActorFilter({ projectId, ...props }: FilterInputProps & { readonly proj
   // A disabled query still returns cached data, so this can include users that other screens have loaded.
   const suggestions = [...new Set([...matchingUsers, ...members].map(({ email }) => email))];
   return (
-    <SuggestInput
-      {...{ ...props, text, setText, suggestions }}
-      label="Actor"
-      placeholder="Actor’s email address"
-      type="text"
-    />
+    <SuggestInput {...{ ...props, text, setText, suggestions }} label="Actor" placeholder="Actor’s email address" />
   );
 }

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { linkOptions } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
 import { ClampedText } from '../../ui/clamped-text';
 import { EnvironmentBadge } from '../../ui/environment';
@@ -17,62 +17,35 @@ export function RecordSummary({ record: { subject, sentence } }: { record: ApiSc
     <span className="clamped summary" title={`${before}${subject.name ?? ''}${sentence.afterName}`}>
       <UserText>
         {before}
-        {subject.name && (
-          <SubjectLink subject={subject}>
-            <UserText>{subject.name}</UserText>
-          </SubjectLink>
-        )}
+        {subject.name && <SubjectName subject={subject} />}
         {sentence.afterName}
       </UserText>
     </span>
   );
 }
 
-function SubjectLink({
-  subject: { type, id, projectId, projectName },
-  children,
-}: {
-  subject: Subject;
-  children: ReactNode;
-}) {
-  if (type === 'schema')
-    return (
-      <TextLink to="/schemas/$schemaId" params={{ schemaId: id }} underline="always">
-        {children}
-      </TextLink>
-    );
-  if (type === 'team')
-    return (
-      <TextLink to="/teams/$teamId" params={{ teamId: id }} underline="always">
-        {children}
-      </TextLink>
-    );
-  if (projectId === null || projectName === null) return children;
-  if (type === 'project')
-    return (
-      <TextLink to="/projects/$projectId/configs" params={{ projectId: id }} underline="always">
-        {children}
-      </TextLink>
-    );
+function linkOf({ type, id, projectId, projectName }: Subject) {
+  if (type === 'schema') return linkOptions({ to: '/schemas/$schemaId', params: { schemaId: id } });
+  if (type === 'team') return linkOptions({ to: '/teams/$teamId', params: { teamId: id } });
+  if (projectId === null || projectName === null) return undefined;
+  if (type === 'project') return linkOptions({ to: '/projects/$projectId/configs', params: { projectId: id } });
   if (type === 'config')
-    return (
-      <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key: id }} underline="always">
-        {children}
-      </TextLink>
-    );
-  if (type === 'secret')
-    return (
-      <TextLink to="/projects/$projectId/secrets" params={{ projectId }} underline="always">
-        {children}
-      </TextLink>
-    );
-  if (type === 'webhook')
-    return (
-      <TextLink to="/projects/$projectId/webhooks/$webhookId" params={{ projectId, webhookId: id }} underline="always">
-        {children}
-      </TextLink>
-    );
-  return children;
+    return linkOptions({ to: '/projects/$projectId/configs/$key', params: { projectId, key: id } });
+  if (type === 'secret') return linkOptions({ to: '/projects/$projectId/secrets', params: { projectId } });
+  if (type !== 'webhook') return undefined;
+  return linkOptions({ to: '/projects/$projectId/webhooks/$webhookId', params: { projectId, webhookId: id } });
+}
+
+function SubjectName({ subject }: { subject: Subject }) {
+  const link = linkOf(subject);
+  const name = <UserText>{subject.name}</UserText>;
+  return link ? (
+    <TextLink {...link} underline="always">
+      {name}
+    </TextLink>
+  ) : (
+    name
+  );
 }
 
 const maxConfigs = 5;

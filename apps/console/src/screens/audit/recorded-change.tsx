@@ -1,4 +1,3 @@
-import type { UseQueryResult } from '@tanstack/react-query';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
@@ -6,10 +5,10 @@ import { changesetQuery, revisionQuery, schemaVersionQuery } from '../../api/que
 import { changesBetween } from '../../json/json-changes';
 import type { JsonText } from '../../json/json-text';
 import { compact, parseJson } from '../../json/json-tree';
-import { QueryView } from '../../ui/query-view';
+import { QueryView, combineQueries } from '../../ui/query-view';
 import { holdsPlainData } from '../../ui/plain-data-context';
 import { ChangeList, schemaOf, toChanges } from '../../ui/change-list';
-import { TextLink } from '../../ui/links';
+import { TextLink, ConfigLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';
 import { UserText } from '../../ui/user-text';
 
@@ -42,16 +41,6 @@ interface Versions {
 const existingVersions = ({ before, after }: Versions): readonly number[] =>
   [before, after].filter((version) => version !== null);
 
-/** Combines several queries. `data` is defined only once all of them have loaded. */
-const combineQueries = <Data,>(results: readonly UseQueryResult<Data>[]) => {
-  const data = results.flatMap((result) => result.data ?? []);
-  return {
-    data: data.length === results.length ? data : undefined,
-    error: results.find(({ error }) => error)?.error,
-    refetch: () => results.forEach(({ refetch }) => void refetch()),
-  };
-};
-
 interface ConfigChangesProps extends Versions {
   readonly projectId: string;
   readonly configKey: string;
@@ -60,7 +49,7 @@ interface ConfigChangesProps extends Versions {
 function ConfigChanges({ projectId, configKey: key, before, after }: ConfigChangesProps) {
   const queries = existingVersions({ before, after }).map((version) => revisionQuery(projectId, key, version));
   return (
-    <QueryView query={useQueries({ queries, combine: combineQueries })} height={40}>
+    <QueryView query={combineQueries(useQueries({ queries }))} height={40}>
       {(items) => {
         const revisionBefore = before === null ? undefined : items[0];
         const revisionAfter = after === null ? undefined : items.at(-1);
@@ -95,7 +84,7 @@ function ConfigChanges({ projectId, configKey: key, before, after }: ConfigChang
 function SchemaChanges({ schemaId, before, after }: Versions & { readonly schemaId: string }) {
   const queries = existingVersions({ before, after }).map((version) => schemaVersionQuery(schemaId, version));
   return (
-    <QueryView query={useQueries({ queries, combine: combineQueries })} height={40}>
+    <QueryView query={combineQueries(useQueries({ queries }))} height={40}>
       {(items) => (
         <ChangeList
           configKey={undefined}
@@ -124,14 +113,11 @@ export function ChangesetChanges({ changesetId, placeLabels }: ChangesetChangesP
             .slice(0, visibleCount)
             .map(({ projectId, key, version, changes, previousSchema, schema, contentRemoved, isPlainData }) => (
               <div key={`${projectId} ${key}`}>
-                <TextLink
-                  to="/projects/$projectId/configs/$key"
-                  params={{ projectId, key }}
+                <ConfigLink
+                  config={{ projectId, key }}
                   search={{ tab: 'history', ...(version > 1 && !contentRemoved && { from: version - 1, to: version }) }}
                   underline="always"
-                >
-                  <UserText isCode>{key}</UserText>
-                </TextLink>{' '}
+                />{' '}
                 <span className="hint">
                   <UserText>{placeLabels?.get(projectId)}</UserText>
                 </span>

@@ -2,12 +2,12 @@ import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import type { Activity } from '../../api/activity';
-import { projectPermissionsQuery } from '../../api/queries';
 import { linksQuery } from '../../api/shares';
 import { fullNameOf } from '../../ui/environment';
 import { InlineLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import { UnlinkDialog } from '../sharing/unlink-dialog';
+import { usePermission } from '../../api/use-permission';
 
 type Item = Activity['items'][number];
 
@@ -32,14 +32,14 @@ export function SharedChangeRemedies({ suspects }: { readonly suspects: readonly
 
 function CopyRemedy({ change, item: { projectId, key, operation }, source }: ChangedCopy) {
   const { data: links, isPending } = useQuery(linksQuery(projectId));
-  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const canUnlink = usePermission(projectId, 'project.update');
   const [isUnlinking, dialog] = useDisclosure();
   if (isPending) return null;
   const link = links?.find((each) => each.key === key && each.source.projectId === source.projectId && each.isLinked);
   if (links && !link) return <Unlinked projectId={projectId} configKey={key} isDeleted={operation === 'delete'} />;
   const teams = link?.ownerTeams?.join(' or ');
   // The kept config would have the rotated secret too.
-  const canKeep = link && !change.rotation && access?.permissions.includes('project.update');
+  const canKeep = link && !change.rotation && canUnlink;
   return (
     <>
       <span>

@@ -1,7 +1,6 @@
-import { Button } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
 import { type Activity, describeActivity } from '../../api/activity';
 import { UndoDialog } from '../drafts/undo-dialog';
+import { OpenButton } from '../../ui/dialog-buttons';
 
 interface UndoButtonProps {
   readonly change: Activity;
@@ -10,15 +9,9 @@ interface UndoButtonProps {
 }
 
 export function UndoButton({ change, variant, label = 'Undo this change' }: UndoButtonProps) {
-  const [isUndoing, dialog] = useDisclosure();
   return (
-    <>
-      <Button size="xs" color="red" variant={variant} onClick={dialog.open}>
-        {label}
-      </Button>
-      {isUndoing && (
-        <UndoDialog change={{ index: change.index, title: describeActivity(change) }} onClose={dialog.close} />
-      )}
-    </>
+    <OpenButton label={label} size="xs" color="red" variant={variant ?? 'filled'}>
+      {(onClose) => <UndoDialog change={{ index: change.index, title: describeActivity(change) }} onClose={onClose} />}
+    </OpenButton>
   );
 }

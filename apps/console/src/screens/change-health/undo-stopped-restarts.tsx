@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { changeHealthQuery } from '../../api/change-health';
 import { type PendingRestart, turnsOf } from '../../api/pending-restarts';
-import { projectPermissionsQuery } from '../../api/queries';
 import { UndoButton } from './undo-button';
+import { usePermission } from '../../api/use-permission';
 
 interface UndoProps {
   readonly projectId: string;
@@ -18,8 +18,8 @@ export function UndoStoppedRestarts({ projectId, restarts }: UndoProps) {
   const index = failed?.changes[0];
   const enabled = index !== undefined;
   const { data: [change] = [] } = useQuery({ ...changeHealthQuery({ projectId, ...(enabled && { index }) }), enabled });
-  const { data: access } = useQuery({ ...projectPermissionsQuery(projectId), enabled });
-  const canUndo = enabled && change?.undo && access?.permissions.includes('config.update');
+  const canEdit = usePermission(enabled ? projectId : undefined, 'config.update');
+  const canUndo = enabled && change?.undo && canEdit;
   if (!canUndo) return null;
   // The page shows the latest version, which "this change" would seem to mean.
   return (

@@ -1,10 +1,11 @@
-import { Button, Group, Stack, Textarea } from '@mantine/core';
+import { Stack, Textarea } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import type { ReactNode } from 'react';
 import { ChangeButton } from '../../ui/change-button';
 import { Dialog } from '../../ui/dialog';
 import { Form } from '../../ui/form';
 import { useConfirmation } from '../../ui/use-confirmation';
+import { DialogButtons } from '../../ui/dialog-buttons';
 
 interface RejectRequestProps {
   readonly title: string;
@@ -33,10 +34,7 @@ export function RejectRequest({ title, isOutdated, children, onReject, onClose }
             onChange={setReason}
           />
           {children}
-          <Group justify="flex-end">
-            <Button variant="default" onClick={onClose}>
-              Back
-            </Button>
+          <DialogButtons onCancel={onClose} cancelLabel="Back">
             <ChangeButton
               type="submit"
               color="red"
@@ -46,7 +44,7 @@ export function RejectRequest({ title, isOutdated, children, onReject, onClose }
             >
               Reject
             </ChangeButton>
-          </Group>
+          </DialogButtons>
         </Stack>
       </Form>
     </Dialog>

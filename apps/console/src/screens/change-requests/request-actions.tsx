@@ -5,7 +5,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { hasCode } from '../../api/problem';
 import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
-import { changesetQuery, projectPermissionsQuery } from '../../api/queries';
+import { changesetQuery } from '../../api/queries';
 import type { Decision, ChangeRequestDetail } from '../../api/change-requests';
 import { configsOf, decideRequest, isPublicationOverdue, cacheRequest } from '../../api/change-requests';
 import { useChange } from '../../ui/use-change';
@@ -25,6 +25,8 @@ import { blockingReasonOf, isAwaitingPublication } from './request-problem';
 import { TemporaryChangeActions } from './temporary-change-actions';
 import { ChangedElsewhere } from '../../ui/changed-elsewhere';
 import type { PinnedRecord } from '../../ui/use-pinned';
+import { usePermission } from '../../api/use-permission';
+import { OpenButton } from '../../ui/dialog-buttons';
 
 const successMessages: Readonly<Record<Decision, string>> = {
   approve: 'Change request approved.',
@@ -213,18 +215,14 @@ function useDecision({ record: { id, projectIds, hash }, pin }: RequestActionsPr
  */
 function UndoButton({ projectId, changesetId }: { projectId: string; changesetId: string }) {
   const { data: publishedChangeset } = useQuery(changesetQuery(changesetId));
-  const { data: access } = useQuery(projectPermissionsQuery(projectId));
-  const [isOpen, dialog] = useDisclosure();
+  const canUndo = usePermission(projectId, 'config.update');
   if (publishedChangeset?.isUndone) return <span className="tag">undone</span>;
   const tag = publishedChangeset?.isPartlyUndone && <span className="tag">partly undone</span>;
-  if (!publishedChangeset || !access?.permissions.includes('config.update')) return tag;
+  if (!publishedChangeset || !canUndo) return tag;
   return (
     <>
       {tag}
-      <Button variant="default" onClick={dialog.open}>
-        Undo
-      </Button>
-      {isOpen && <UndoDialog change={publishedChangeset} onClose={dialog.close} />}
+      <OpenButton label="Undo">{(onClose) => <UndoDialog change={publishedChangeset} onClose={onClose} />}</OpenButton>
     </>
   );
 }

@@ -1,6 +1,6 @@
+import { formatApprovals } from '@config-guardian/values';
 import { Alert } from '@mantine/core';
 import type { ChangeRequestDetail } from '../../api/change-requests';
-import { formatApprovals } from '../../api/change-requests';
 import { isActive } from '../../api/rollouts';
 import { targetIdsOf } from '../../editing/publishing/effective-changes';
 import { Icon } from '../../ui/icons';

@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
-import { fetchAllPages } from '../../api/queries';
+import { allPagesQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { ChangeButton } from '../../ui/change-button';
 import { ConfirmButton } from '../../ui/confirm-button';
@@ -12,6 +12,7 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { useRolloutOf } from './request-rollout';
 import { requestEntries, rolloutEntries, Timeline } from './timeline';
 import type { TimelineEntry } from './timeline';
+import { QueryError } from '../../ui/query-view';
 
 const maxCommentLength = 2_000;
 
@@ -19,14 +20,12 @@ const maxCommentLength = 2_000;
 export function RequestDiscussion({ request }: { readonly request: ChangeRequestDetail }) {
   const { id: requestId } = request;
   const rollout = useRolloutOf(request);
-  const comments = useQuery({
-    queryKey: ['request', requestId, 'comments'],
-    queryFn: ({ signal }) =>
-      fetchAllPages((cursor) => {
-        const params = { path: { requestId }, query: { limit: 200, cursor } };
-        return dataOf(api.GET('/v1/requests/{requestId}/comments', { params, signal }));
-      }),
-  });
+  const comments = useQuery(
+    allPagesQuery(['request', requestId, 'comments'], (cursor, signal) => {
+      const params = { path: { requestId }, query: { limit: 200, cursor } };
+      return dataOf(api.GET('/v1/requests/{requestId}/comments', { params, signal }));
+    }),
+  );
   const deletion = useChange((commentId: string, header) =>
     dataOf(
       api.DELETE('/v1/requests/{requestId}/comments/{commentId}', {
@@ -62,15 +61,9 @@ export function RequestDiscussion({ request }: { readonly request: ChangeRequest
         entries={[...(rollout.data ? rolloutEntries(rollout.data) : []), ...requestEntries(request), ...commentEntries]}
       />
       {rollout.error && !hasCode(rollout.error, 'rollout-not-found') && (
-        <ErrorAlert title="Could not load the rollout" error={rollout.error} onRetry={() => void rollout.refetch()} />
+        <QueryError title="Could not load the rollout" query={rollout} />
       )}
-      {comments.error && (
-        <ErrorAlert
-          title="Could not load the comments"
-          error={comments.error}
-          onRetry={() => void comments.refetch()}
-        />
-      )}
+      <QueryError title="Could not load the comments" query={comments} />
       <CommentForm requestId={requestId} />
     </>
   );

@@ -28,7 +28,7 @@ export function RequestRollout({ request }: { readonly request: ChangeRequestDet
   const { id: requestId, projectIds, stages, state, items } = request;
   const { data: lastAttempt } = useRolloutOf(request);
   const rollout = request.rollout ?? (lastAttempt?.state === 'halted' ? lastAttempt : undefined);
-  const link = <RolloutLink rollout={{ projectId: projectIds[0] ?? '', requestId }}>View rollout</RolloutLink>;
+  const link = <RolloutLink rollout={{ projectId: projectIds[0] ?? '', requestId }} label="View rollout" />;
   const keys = request.rotation?.usedBy ?? items.map(({ key }) => key);
   const isUpToUser = request.actions.some((action) => action === 'approve' || action === 'start');
   if (state === 'published') return stages && <p>Published by a rollout. {link}</p>;

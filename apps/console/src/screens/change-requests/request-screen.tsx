@@ -1,4 +1,4 @@
-import { Skeleton, Title } from '@mantine/core';
+import { Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams, useSearch, useNavigate } from '@tanstack/react-router';
 import { formatCount } from '@config-guardian/values';
@@ -8,9 +8,8 @@ import { changeRequestQuery as requestQuery, closedStates } from '../../api/chan
 import { LinkedConsumers } from '../../editing/publishing/linked-consumers';
 import { WriteWarnings } from '../../editing/publishing/write-warnings';
 import { Empty } from '../../ui/empty';
-import { TextLink } from '../../ui/links';
+import { TextLink, BackLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
-import { ErrorAlert } from '../../ui/error-alert';
 import { RequestStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import '../config/config.css';
@@ -30,35 +29,30 @@ import type { ApiSchemas } from '../../api/client';
 import { InstanceCount } from '../../editing/publishing/connected-instances';
 import { SecretUsages } from '../secrets/secret-usages';
 import { usePinned } from '../../ui/use-pinned';
+import { QueryView } from '../../ui/query-view';
 
 export function RequestScreen() {
   const { requestId = '' } = useParams({ strict: false });
   const { edit }: RequestSearch = useSearch({ strict: false });
-  const { data, error, refetch } = useQuery(requestQuery(requestId));
-  if (!data && hasCode(error, 'request-not-found'))
+  const query = useQuery(requestQuery(requestId));
+  if (!query.data && hasCode(query.error, 'request-not-found'))
     return (
       <Empty isPage icon="requests" title="Change request not found">
         It may not exist, or you may not have access to its projects.
       </Empty>
     );
-  if (!data) return error ? <ErrorAlert error={error} onRetry={() => void refetch()} /> : <Skeleton h={320} />;
-  const isEditing = edit === true && data.actions.includes('edit');
-  return isEditing ? <EditRequest key={requestId} request={data} /> : <RequestView key={requestId} request={data} />;
+  const View = edit === true && query.data?.actions.includes('edit') ? EditRequest : RequestView;
+  return (
+    <QueryView query={query} height={320}>
+      {(request) => <View key={requestId} request={request} />}
+    </QueryView>
+  );
 }
 
-function BackLink() {
+function BackToList() {
   const { projectId } = useParams({ strict: false });
-  if (projectId === undefined)
-    return (
-      <TextLink to="/requests" inherit>
-        All change requests
-      </TextLink>
-    );
-  return (
-    <TextLink to="/projects/$projectId/requests" params={{ projectId }} inherit>
-      Change requests
-    </TextLink>
-  );
+  if (projectId === undefined) return <BackLink to="/requests" label="All change requests" />;
+  return <BackLink to="/projects/$projectId/requests" params={{ projectId }} label="Change requests" />;
 }
 
 const changedConfigsOf = ({ rotation, items, projectIds: [projectId = ''] }: ChangeRequestDetail) =>
@@ -72,7 +66,7 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
     <Screen
       title={title}
       isUserText
-      back={<BackLink />}
+      back={<BackToList />}
       subtitle={
         <div className="request-byline">
           <RequestStatus request={request} />

@@ -10,7 +10,7 @@ import { textChangeOf } from '../../json/text-values';
 import { effectiveChanges, targetIdsOf } from '../../editing/publishing/effective-changes';
 import { PlainDataContext } from '../../ui/plain-data-context';
 import { QueryView } from '../../ui/query-view';
-import { TextLink } from '../../ui/links';
+import { ConfigLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';
 import { StatusBadge } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
@@ -108,7 +108,7 @@ function Changes({ group, isException = false, isInitiallyOpen = false }: Change
         <header>
           <b>
             {isSingle ? (
-              <ConfigLink item={item} />
+              <ConfigLink config={item} inherit />
             ) : (
               `${group.length} configs${contentRemoved ? '' : ' with the same change'}`
             )}
@@ -158,12 +158,6 @@ function Patch({ item: { key, patch, changes } }: { readonly item: RequestedItem
   );
 }
 
-const ConfigLink = ({ item: { projectId, key } }: { readonly item: RequestedItem }) => (
-  <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} inherit>
-    <UserText isCode>{key}</UserText>
-  </TextLink>
-);
-
 const collator = new Intl.Collator('en', { numeric: true });
 
 function ConfigNames({ group }: { readonly group: ChangeGroup }) {
@@ -174,7 +168,7 @@ function ConfigNames({ group }: { readonly group: ChangeGroup }) {
     <ul className="change-group-configs">
       {(isExpanded ? sorted : sorted.slice(0, maxCollapsedConfigs)).map((item) => (
         <li key={idOf(item)}>
-          <ConfigLink item={item} /> {namesProjects && <RequestProject projectId={item.projectId} />}
+          <ConfigLink config={item} inherit /> {namesProjects && <RequestProject projectId={item.projectId} />}
         </li>
       ))}
       {group.length > maxCollapsedConfigs && (

@@ -1,22 +1,17 @@
+import { formatApprovals } from '@config-guardian/values';
 import { Skeleton, Title } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Link, useParams, useSearch } from '@tanstack/react-router';
 import type { ChangeRequestState, ChangeRequest } from '../../api/change-requests';
 import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
-import {
-  activeChangeRequestsQuery,
-  changeRequestsQuery,
-  formatApprovals,
-  waitingChangeRequestsQuery,
-} from '../../api/change-requests';
+import { activeChangeRequestsQuery, changeRequestsQuery, waitingChangeRequestsQuery } from '../../api/change-requests';
 import { useProjectFamily } from '../../ui/project-family';
 import type { ProjectFamily } from '../../ui/project-family';
 import { Empty } from '../../ui/empty';
-import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
 import { ButtonLink, TextLink } from '../../ui/links';
-import { LoadMore } from '../../ui/load-more';
-import { QueryView } from '../../ui/query-view';
+import { PagedView } from '../../ui/load-more';
+import { QueryError } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import type { RequestsSearch } from './requests-search';
 import { stateNames } from './requests-search';
@@ -94,17 +89,11 @@ function RequestSections({ family, state }: RequestSectionsProps) {
   if (waiting.isPending || active.isPending) return <Skeleton h={240} role="status" aria-label="Loading" />;
   return (
     <>
-      {failedQuery && !list.error && (
-        <ErrorAlert
-          title="This list is not up to date"
-          error={failedQuery.error}
-          onRetry={() => void failedQuery.refetch()}
-        />
-      )}
+      {failedQuery && !list.error && <QueryError title="This list is not up to date" query={failedQuery} />}
       {sections.map(({ title, requests }) => (
         <RequestSection key={title} title={title} familyIds={familyIds} requests={requests} />
       ))}
-      <QueryView query={list} height={240}>
+      <PagedView query={list} height={240}>
         {(items) => {
           const others = items.filter(({ id }) => !listedIds.has(id));
           const title = sections.length > 0 ? 'Other change requests' : undefined;
@@ -117,8 +106,7 @@ function RequestSections({ family, state }: RequestSectionsProps) {
             )
           );
         }}
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
     </>
   );
 }

@@ -157,8 +157,7 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
         scheduling={isExtension ? 'until' : 'none'}
         currentExpiry={request.until}
         onPublish={keep.mutate}
-        isPublishing={keep.isPending}
-        error={keep.error}
+        mutation={keep}
         onOutdated={() => void query.refetch()}
         disabled={items.length === 0}
         changes={items.map(({ projectId }) => ({ projectId, operation: 'update' }))}
@@ -219,8 +218,7 @@ function Expire({ request, onClose }: DialogProps) {
         // Within the undo window it needs no approval, which only the server can tell.
         needsApproval={false}
         onPublish={expire.mutate}
-        isPublishing={expire.isPending}
-        error={expire.error}
+        mutation={expire}
         changes={items.map((item) => ({ ...item, operation: undoOperations[item.operation] }))}
         buildRequest={buildRequest}
         onRequested={onClose}

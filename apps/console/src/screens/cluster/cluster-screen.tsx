@@ -13,7 +13,7 @@ import { ConfirmButton } from '../../ui/confirm-button';
 import { Screen } from '../../ui/screen';
 import { StatusBadge } from '../../ui/status-badge';
 import { Table } from '../../ui/table';
-import { UserText } from '../../ui/user-text';
+import { UserText, UserNote } from '../../ui/user-text';
 
 function describeConnection({ nodeId, leaderId, members }: ApiSchemas['ClusterDto'], isStale: boolean): string {
   if (isStale)
@@ -72,9 +72,7 @@ export function ClusterScreen() {
                       </StatusBadge>
                     )}
                     {(health === 'cannot decrypt' || health === 'key mismatch') && (
-                      <div className="aside">
-                        <UserText>{encryption.detail}</UserText>
-                      </div>
+                      <UserNote text={encryption.detail} />
                     )}
                   </td>
                   <td className="col-narrow" data-label="Version">

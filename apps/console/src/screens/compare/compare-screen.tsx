@@ -9,7 +9,7 @@ import { useProjectInfos } from '../../editing/publishing/project-info';
 import { DateTimeInput } from '../../ui/date-time-input';
 import { listedNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
-import { TextLink } from '../../ui/links';
+import { BackLink } from '../../ui/links';
 import { validateDateTimeField, fromDateTimeField, incompleteDateTime, toDateTimeField } from '../../ui/local-time';
 import { Screen } from '../../ui/screen';
 import type { CompareSearch } from './compare-sides';
@@ -51,11 +51,7 @@ export function CompareScreen() {
   return (
     <Screen
       title="Compare"
-      back={
-        <TextLink to="/projects/$projectId/configs" params={{ projectId }}>
-          Configs
-        </TextLink>
-      }
+      back={<BackLink to="/projects/$projectId/configs" params={{ projectId }} label="Configs" />}
       subtitle="Compare an environment with an earlier point in time, or select another project on one side."
     >
       <div className="compared-sides">

@@ -7,7 +7,7 @@ import type { Project } from '../../ui/project-family';
 import { formatChangePath } from '../../json/pointer-labels';
 import { shortenSides } from '../../ui/change-list';
 import { TextDiff } from '../../ui/line-diff';
-import { TextLink } from '../../ui/links';
+import { ConfigLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';
 import { useMaskedSides } from '../../ui/masked-values';
 import { UserText } from '../../ui/user-text';
@@ -44,9 +44,7 @@ export const ComparedConfig = memo(({ config, left, right, isSelected, onSelect 
                 onChange={({ currentTarget }) => onSelect(key, currentTarget.checked)}
               />
             )}
-            <TextLink to="/projects/$projectId/configs/$key" params={{ projectId: linkedProject.id, key }} fw={600}>
-              <UserText isCode>{key}</UserText>
-            </TextLink>
+            <ConfigLink config={{ projectId: linkedProject.id, key }} fw={600} />
           </span>
         </th>
         <td>

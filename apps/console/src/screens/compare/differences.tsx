@@ -1,22 +1,21 @@
 import { formatCount } from '@config-guardian/values';
 import { Button, Checkbox } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery } from '@tanstack/react-query';
 import { useCallback, useState } from 'react';
 import type { UseInfiniteQueryResult } from '@tanstack/react-query';
 import { comparisonQuery } from '../../api/comparison';
-import { projectPermissionsQuery } from '../../api/queries';
 import type { ProjectInfo } from '../../editing/publishing/project-info';
 import { QualifiedName } from '../../editing/publishing/project-info';
 import { notifyError } from '../../ui/notices';
-import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
-import { LoadMore } from '../../ui/load-more';
+import { PagedView } from '../../ui/load-more';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import '../config/config.css';
 import { ComparedConfig } from './compared-config';
 import { differsOnlyInSecrets } from './compared-values';
 import { RollbackToTimeDialog } from '../activity/rollback-to-time-dialog';
+import { usePermission } from '../../api/use-permission';
 
 interface DifferencesProps {
   readonly left: ProjectInfo;
@@ -30,8 +29,7 @@ export function Differences({ left: leftInfo, right: rightInfo, at }: Difference
   const [left, right] = [leftInfo.project, rightInfo.project];
   const list = useInfiniteQuery(comparisonQuery(at === undefined ? left.id : `${left.id}@${at}`, right.id));
   const [isOpen, dialog] = useDisclosure();
-  const { data: access } = useQuery({ ...projectPermissionsQuery(right.id), enabled: at !== undefined });
-  const canRollBack = at !== undefined && access?.permissions.includes('config.update') === true;
+  const canRollBack = usePermission(at === undefined ? undefined : right.id, 'config.update');
   const { selectedKeys, setSelectedKeys, setSelected, selectAll, isSelectingAll } = useKeySelection(list);
   const selectableKeys = (list.data ?? [])
     .filter((config) => canRollBack && !differsOnlyInSecrets(config))
@@ -40,7 +38,7 @@ export function Differences({ left: leftInfo, right: rightInfo, at }: Difference
   const isAllSelected = keysToApply.length === selectableKeys.length && !list.hasNextPage;
   return (
     <>
-      <QueryView query={list} height={240}>
+      <PagedView query={list} height={240}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="check" title="No differences">
@@ -91,8 +89,7 @@ export function Differences({ left: leftInfo, right: rightInfo, at }: Difference
             </table>
           )
         }
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
       {keysToApply.length > 0 && (
         <div className="below">
           <div className="edit-bar">

@@ -1,5 +1,4 @@
-import { Button, Stack, Text } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
@@ -26,23 +25,16 @@ import { TextList } from '../../ui/text-list';
 import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';
 import { usePinned } from '../../ui/use-pinned';
 import { UserText } from '../../ui/user-text';
+import { OpenButton } from '../../ui/dialog-buttons';
 
 interface ChangeSchemaProps {
   readonly current: ApiSchemas['ConfigDto'];
   readonly editSession: EditSession;
 }
 
-export function ChangeSchema(props: ChangeSchemaProps) {
-  const [isOpen, dialog] = useDisclosure();
-  return (
-    <>
-      <Button variant="default" onClick={dialog.open}>
-        Change schema
-      </Button>
-      {isOpen && <ChangeSchemaDialog {...props} onClose={dialog.close} />}
-    </>
-  );
-}
+export const ChangeSchema = (props: ChangeSchemaProps) => (
+  <OpenButton label="Change schema">{(onClose) => <ChangeSchemaDialog {...props} onClose={onClose} />}</OpenButton>
+);
 
 /** Publishes the user's draft together with the new schema, because the new schema often requires different values. */
 function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps & { readonly onClose: () => void }) {
@@ -119,8 +111,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
           projectId={projectId}
           label="Publish"
           onPublish={publish.mutate}
-          isPublishing={publish.isPending}
-          error={publish.error}
+          mutation={publish}
           disabledReason={incompleteReason ?? disabledReason}
           disabled={validation.data?.length !== 0 || pin.isOutdated}
           isValidated={isValidated}

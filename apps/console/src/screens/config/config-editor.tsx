@@ -23,7 +23,7 @@ import { SecretsProvider } from '../../editing/secret-inputs/secrets-provider';
 import { useAreInstancesLoaded } from '../../editing/publishing/connected-instances';
 import { fullNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
-import { TextLink, InlineLink } from '../../ui/links';
+import { InlineLink, BackLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { Screen } from '../../ui/screen';
@@ -114,11 +114,7 @@ export function ConfigEditor(props: ConfigEditorProps) {
     <Screen
       title={key}
       isUserText
-      back={
-        <TextLink to="/projects/$projectId/configs" params={{ projectId }} inherit>
-          Configs
-        </TextLink>
-      }
+      back={<BackLink to="/projects/$projectId/configs" params={{ projectId }} label="Configs" />}
       subtitle={<ConfigSummary current={current} />}
       actions={
         <>

@@ -7,7 +7,7 @@ import { isActive } from '../../api/rollouts';
 import { RestartLabel } from '../../editing/publishing/pending-restarts';
 import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
 import { Icon } from '../../ui/icons';
-import { InlineLink } from '../../ui/links';
+import { InlineLink, RequestLink } from '../../ui/links';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { RequestStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
@@ -52,10 +52,8 @@ export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }
           <Icon name="rollouts" size={15} color="var(--mantine-color-orange-7)" />
           <span className="grow">
             <b>This config is in a rollout</b>. Some instances use the values of{' '}
-            <RolloutLink rollout={{ projectId, requestId: rollingOut.id }}>
-              <UserText>{rollingOut.title}</UserText>
-            </RolloutLink>{' '}
-            instead of those below. Other changes have to wait until it finishes or is halted.
+            <RolloutLink rollout={{ projectId, requestId: rollingOut.id }} label={rollingOut.title} /> instead of those
+            below. Other changes have to wait until it finishes or is halted.
           </span>
         </div>
       )}
@@ -68,7 +66,7 @@ export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }
         <div key={request.id}>
           <Icon name="requests" size={15} color="var(--mantine-color-blue-6)" />
           <span className="grow">
-            Change request <RequestLink projectId={projectId} requestId={request.id} title={request.title} />
+            Change request <RequestLink projectId={projectId} requestId={request.id} label={request.title} />
           </span>
           {request.publishAt !== null && !request.isBehind && (
             <ScheduledTime time={request.publishAt} timeZone={request.timeZone} />
@@ -87,18 +85,13 @@ export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }
   );
 }
 
-interface RequestRef {
+interface TemporaryChangeProps {
   readonly projectId: string;
   readonly requestId: string;
+  readonly nextExpiry: string;
 }
 
-const RequestLink = ({ title, ...params }: RequestRef & { readonly title: string | undefined }) => (
-  <InlineLink to="/projects/$projectId/requests/$requestId" params={params}>
-    {title === undefined ? 'a change request' : <UserText>{title}</UserText>}
-  </InlineLink>
-);
-
-function TemporaryChangeNotice({ nextExpiry, ...params }: RequestRef & { readonly nextExpiry: string }) {
+function TemporaryChangeNotice({ nextExpiry, ...params }: TemporaryChangeProps) {
   const { data: request } = useQuery(changeRequestQuery(params.requestId));
   const hasFailed = request?.state === 'failed';
   return (
@@ -109,7 +102,7 @@ function TemporaryChangeNotice({ nextExpiry, ...params }: RequestRef & { readonl
         color={`var(--mantine-color-${hasFailed ? 'error' : 'violet-5'})`}
       />
       <span className="grow">
-        A temporary change from <RequestLink {...params} title={request?.title} />{' '}
+        A temporary change from <RequestLink {...params} label={request?.title ?? 'a change request'} />{' '}
         {hasFailed ? 'failed to expire' : 'expires'} at{' '}
         <ScheduledTime time={request?.until ?? nextExpiry} timeZone={request?.timeZone ?? null} />.{' '}
         {hasFailed && <UserText>{blockingReasonOf(request) ?? ''}</UserText>}

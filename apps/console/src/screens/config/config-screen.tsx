@@ -1,3 +1,4 @@
+import { removalLabels } from '@config-guardian/values';
 import { Alert, Skeleton, Stack } from '@mantine/core';
 import { useQuery, useInfiniteQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
@@ -19,7 +20,6 @@ import { ProjectName } from '../../ui/environment';
 import { InlineLink, TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
-import { removalLabels } from '../../ui/removed-content';
 import { RestoreConfig } from './restore-config';
 
 const LazyGenerateSchema = lazy(() =>

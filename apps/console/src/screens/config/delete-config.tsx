@@ -72,8 +72,7 @@ export function DeleteConfig({ current, editSession }: DeleteConfigProps) {
               label="Delete"
               color="red"
               onPublish={({ emergency }) => remove.mutate(emergency)}
-              isPublishing={remove.isPending}
-              error={remove.error}
+              mutation={remove}
               disabled={!isConfirmed}
               changes={items}
               buildRequest={() => ({

@@ -1,7 +1,7 @@
 import { ActionIcon, Button, Group, Tooltip, Checkbox, Stack, TextInput } from '@mantine/core';
 import { useId, useMemo, useState } from 'react';
 import { formatCount, jsonText, parseStored, tokensOf, truncate, valueAt } from '@config-guardian/values';
-import { useInputState, useDisclosure } from '@mantine/hooks';
+import { useInputState } from '@mantine/hooks';
 import type { ApiSchemas } from '../../api/client';
 import { Dialog } from '../../ui/dialog';
 import { useSubject } from '../../api/subject';
@@ -18,6 +18,7 @@ import { truncateTitle } from '../../editing/publishing/request-notices';
 import { formatPointer } from '../../json/pointer-labels';
 import { NoteInput } from '../../ui/note-input';
 import { UserText } from '../../ui/user-text';
+import { OpenButton } from '../../ui/dialog-buttons';
 
 const iconStyle = { variant: 'subtle', color: 'gray', size: 'lg' } as const;
 
@@ -89,7 +90,9 @@ export function EditBar({
         {!isDraftSaved && ' · too large to save as a draft'}
       </span>
       {isUnchanged ? (
-        <ScheduleValues current={current} />
+        <OpenButton label="Set again later…" variant="subtle" color="gray">
+          {(onClose) => <ScheduleValuesDialog current={current} onClose={onClose} />}
+        </OpenButton>
       ) : (
         <Button variant="subtle" color="gray" onClick={() => editSession.discard()}>
           Discard
@@ -126,22 +129,10 @@ export function EditBar({
 
 type Config = ApiSchemas['ConfigDto'];
 
-/** Schedules values that the config has now. A draft cannot express that, because it equals the published version. */
-function ScheduleValues({ current }: { current: Config }) {
-  const [isOpen, dialog] = useDisclosure();
-  return (
-    <>
-      <Button variant="subtle" color="gray" onClick={dialog.open}>
-        Set again later…
-      </Button>
-      {isOpen && <ScheduleValuesDialog current={current} onClose={dialog.close} />}
-    </>
-  );
-}
-
 const maxListed = 12;
 const maxValueLength = 60;
 
+/** Schedules values that the config has now. A draft cannot express that, because it equals the published version. */
 function ScheduleValuesDialog({ current, onClose }: { current: Config; onClose: () => void }) {
   // Captured once, so that exactly what the user saw is scheduled.
   const [{ projectId, key, content }] = useState(current);

@@ -1,3 +1,4 @@
+import { removalLabels } from '@config-guardian/values';
 import { Button, Checkbox, Group, Stack } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
@@ -14,10 +15,9 @@ import { QueryView } from '../../ui/query-view';
 import { ChangeList, isSchemaChanged, SchemaChange, schemaOf, toPreviewChanges } from '../../ui/change-list';
 import { InlineLink } from '../../ui/links';
 import { HealthBadge } from '../../ui/health-badge';
-import { LoadMore } from '../../ui/load-more';
+import { PagedView } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { ClockTime } from '../../ui/relative-time';
-import { removalLabels } from '../../ui/removed-content';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { EraseDialog } from '../retention/erase-dialog';
@@ -59,7 +59,7 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
           )}
         </p>
       )}
-      <QueryView query={list} height={240}>
+      <PagedView query={list} height={240}>
         {(items) => (
           <Table columns={['Version', 'Change', 'Author', 'When']} hasActions>
             {items.map((entry, index) => (
@@ -120,8 +120,7 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
             ))}
           </Table>
         )}
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
       {versionToErase !== undefined && (
         <EraseDialog
           config={{ projectId, key }}

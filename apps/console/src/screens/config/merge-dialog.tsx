@@ -1,4 +1,4 @@
-import { Button, Group, Radio, Stack, Text } from '@mantine/core';
+import { Button, Radio, Stack, Text } from '@mantine/core';
 import { fieldNameOf, type ValueLocation, splitLines } from '@config-guardian/values';
 import type { LineConflict } from '@config-guardian/values';
 import { useState } from 'react';
@@ -14,6 +14,7 @@ import { formatChangePath } from '../../json/pointer-labels';
 import { ChangeList, shortenSides } from '../../ui/change-list';
 import { LineDiff, TextDiff } from '../../ui/line-diff';
 import { UserText } from '../../ui/user-text';
+import { DialogButtons } from '../../ui/dialog-buttons';
 
 interface MergeDialogProps {
   readonly configKey: string | undefined;
@@ -100,6 +101,22 @@ export function MergeDialog({
     onClose();
   };
   const locationOf = ({ pointer }: Conflict): ValueLocation => ({ key: configKey, pointer });
+  const valueChoice = (conflict: Conflict, side: 'mine' | 'theirs') => (
+    <Radio
+      value={side}
+      label={
+        <>
+          {side === 'mine' ? 'Yours' : `Version ${version}`}:{' '}
+          <ConflictValue
+            location={locationOf(conflict)}
+            base={conflict.base}
+            value={conflict[side]}
+            other={conflict[side === 'mine' ? 'theirs' : 'mine']}
+          />
+        </>
+      }
+    />
+  );
   const isResolved = conflicts.every((conflict) => resolutions.has(conflict));
   return (
     <Dialog onClose={onClose} size="lg" title="Resolve conflicts">
@@ -130,48 +147,18 @@ export function MergeDialog({
                 <ConflictingLines location={locationOf(conflict)} lines={conflict.lines} version={version} />
               ) : (
                 <>
-                  {' '}
-                  <Radio
-                    value="mine"
-                    label={
-                      <>
-                        Yours:{' '}
-                        <ConflictValue
-                          location={locationOf(conflict)}
-                          base={conflict.base}
-                          value={conflict.mine}
-                          other={conflict.theirs}
-                        />
-                      </>
-                    }
-                  />
-                  <Radio
-                    value="theirs"
-                    label={
-                      <>
-                        Version {version}:{' '}
-                        <ConflictValue
-                          location={locationOf(conflict)}
-                          base={conflict.base}
-                          value={conflict.theirs}
-                          other={conflict.mine}
-                        />
-                      </>
-                    }
-                  />
+                  {valueChoice(conflict, 'mine')}
+                  {valueChoice(conflict, 'theirs')}
                 </>
               )}
             </Stack>
           </Radio.Group>
         ))}
-        <Group justify="flex-end">
-          <Button variant="default" onClick={onClose}>
-            Not now
-          </Button>
+        <DialogButtons onCancel={onClose} cancelLabel="Not now">
           <Button onClick={resolve} disabled={!isResolved}>
             Merge
           </Button>
-        </Group>
+        </DialogButtons>
       </Stack>
     </Dialog>
   );

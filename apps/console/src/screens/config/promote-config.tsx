@@ -1,9 +1,8 @@
-import { Button } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
 import type { Project } from '../../ui/project-family';
 import { useProjectFamily } from '../../ui/project-family';
 import { PromoteDialog } from '../promotion/promote-dialog';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
+import { OpenButton } from '../../ui/dialog-buttons';
 
 interface PromoteConfigProps {
   readonly projectId: string;
@@ -17,14 +16,10 @@ interface PromoteConfigProps {
 export function PromoteConfig({ projectId, configKey, onPromoted, isSmall = false }: PromoteConfigProps) {
   const family = useProjectFamily(projectId);
   const targets = usePromotionTargets(family).filter(({ id }) => id !== projectId);
-  const [isOpen, dialog] = useDisclosure();
   if (!family || targets.length === 0) return null;
   return (
-    <>
-      <Button variant="default" size={isSmall ? 'compact-sm' : undefined} onClick={dialog.open}>
-        Promote
-      </Button>
-      {isOpen && <PromoteDialog {...{ family, configKey, onPromoted }} onClose={dialog.close} />}
-    </>
+    <OpenButton label="Promote" size={isSmall ? 'compact-sm' : undefined}>
+      {(onClose) => <PromoteDialog {...{ family, configKey, onPromoted }} onClose={onClose} />}
+    </OpenButton>
   );
 }

@@ -2,7 +2,6 @@ import { Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { useAction } from '../../api/actions';
-import { api, dataOf } from '../../api/client';
 import { retryWrite } from '../../api/retry-write';
 import { hasCode } from '../../api/problem';
 import { useDryRun } from '../../api/dry-run';
@@ -17,6 +16,9 @@ import type { GeneratedSchema } from '../new-config/schema-generator';
 import { toOwnerField } from '../schemas/owners';
 import { publishText, buildPublishRequest } from './publish-config';
 import { notifyPublished } from './published-version';
+import { createSchema, updateSchema } from '../../api/schemas';
+
+const conflictError = new Error('A newer version has been published. Go back and review it first.');
 
 interface PublishWithSchemaProps {
   readonly current: ApiSchemas['ConfigDto'];
@@ -39,10 +41,9 @@ async function saveSchema(
   if (previous?.name === name && previous.text === text && previous.owner === owner) return previous;
   const content = { name, content: new JsonText(text) };
   const result = await retryWrite((header) => {
-    if (!previous)
-      return dataOf(api.POST('/v1/schemas', { params: { header }, body: { ...content, ...toOwnerField(owner) } }));
+    if (!previous) return createSchema({ ...content, ...toOwnerField(owner) }, header);
     const body = { ...content, projectId: owner ?? null, expectedVersion: previous.version };
-    return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId: previous.id }, header }, body }));
+    return updateSchema(previous.id, body, header);
   });
   return { id: result.id, version: result.version, name, text, owner };
 }
@@ -95,10 +96,7 @@ export function PublishWithSchema({ current, editSession, generated, text, base,
         projectId={projectId}
         label="Publish with this schema"
         onPublish={publish.mutate}
-        isPublishing={publish.isPending}
-        error={
-          isConflict ? new Error('A newer version has been published. Go back and review it first.') : publish.error
-        }
+        mutation={isConflict ? { isPending: false, error: conflictError } : publish}
         disabledReason={generated.disabledReason}
         disabled={isConflict}
         changes={[{ projectId, operation: 'update', changesSchema: true }]}

@@ -22,6 +22,8 @@ import { NoteInput } from '../../ui/note-input';
 import { type Publication, publishText } from './publish-config';
 import { notifyPublished } from './published-version';
 
+const conflictError = new Error('A newer version has been published. Close this dialog and merge it with your draft.');
+
 /** Publishes the draft. While the write is being retried, `retryReason` holds the reason. */
 function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: EditSession, onDone: () => void) {
   const [retryReason, setRetryReason] = useState<string>();
@@ -107,12 +109,7 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
           canRollOut
           rolloutKeys={[key]}
           onPublish={(intent) => publish.mutate({ baseVersion: base.version, text, note, ...intent })}
-          isPublishing={publish.isPending}
-          error={
-            isConflict
-              ? new Error('A newer version has been published. Close this dialog and merge it with your draft.')
-              : publish.error
-          }
+          mutation={isConflict ? { isPending: false, error: conflictError } : publish}
           disabled={isConflict}
           buildRequest={() => ({
             title: truncateTitle(buildRequestTitle(key, changes)),

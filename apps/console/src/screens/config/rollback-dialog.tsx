@@ -128,8 +128,7 @@ function Preview({ current: latest, editSession, targetRevision, onClose }: Prev
         // Within the undo window it needs no stages, which only the server can tell.
         previewErrors={[]}
         onPublish={publish.mutate}
-        isPublishing={publish.isPending}
-        error={publish.error}
+        mutation={publish}
         disabled={isIdentical || access === undefined || pin.isOutdated}
         changes={[{ projectId, operation: 'update', changesSchema: schemaId !== null }]}
         buildRequest={() => ({ ...request, isRollback: true })}

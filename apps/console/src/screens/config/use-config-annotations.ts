@@ -21,7 +21,6 @@ const maxMarkedRequests = 20;
 const contentQuery = (projectId: string, key: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'config', key, 'content'],
-    staleTime: 0,
     retry: false,
     queryFn: async ({ signal }) => {
       const config = await findConfig(projectId, key, signal);
@@ -109,7 +108,6 @@ function useFieldRequests(config: Config) {
 const behindBaseQuery = ({ projectId, key, version, baseVersion }: Config, parentId: string | undefined) =>
   queryOptions({
     queryKey: ['project', projectId, 'behind base', key, version, baseVersion],
-    staleTime: 0,
     retry: false,
     queryFn: async ({ signal }) => {
       const query = { key, environments: `${projectId},${parentId}`, fields: maxFieldsPerRow };

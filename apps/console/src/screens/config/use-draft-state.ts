@@ -1,17 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { checkAgainstSchema, checkConfig } from '../../api/content-check';
 import { schemaBundleQuery } from '../../editing/schema/schema-bundle';
 import { secretsQuery } from '../../editing/secret-inputs/secrets';
-import { Subject, useSubject } from '../../api/subject';
+import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../editing/document/edit-session';
 import { toBaseVersion } from '../../editing/document/edit-session';
 import { useValidation } from '../../editing/document/use-validation';
-import type { ErrorsByPointer } from '../../editing/form/form-context';
-import type { LocatedErrors } from '../../editing/form/errors/locate-errors';
-import { locateErrors } from '../../editing/form/errors/locate-errors';
 import { useIsPlainData } from '../../ui/plain-data-context';
+import { useLocatedErrors } from '../../editing/form/errors/use-located-errors';
 
 /** The state of the draft: its changes, its errors, and whether a newer version has been published. */
 export function useDraftState(
@@ -23,7 +21,7 @@ export function useDraftState(
   const { projectId, key } = current;
   const view = useSubject(editSession.document.view);
   const base = useSubject(editSession.base);
-  const { root, syntaxErrors } = view.parsed;
+  const { root } = view.parsed;
   // oxlint-disable-next-line react/exhaustive-deps -- `changes()` reads the view and the base from the mutable session.
   const changes = useMemo(() => editSession.changes(), [editSession, view, base]);
   useEffect(() => editSession.autosave(), [editSession]);
@@ -41,22 +39,8 @@ export function useDraftState(
   );
   const validation = useValidation(root && changes && changes.length > 0 ? view.text : undefined, check);
   // Keep the previous errors until the new text is validated, so that they do not flicker on every keystroke.
-  const errors = changes?.length === 0 ? [] : (validation?.errors ?? []);
-
-  const [fieldErrors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
-  const { byPointer, diagnostics } = useMemo((): LocatedErrors => {
-    if (!root)
-      return {
-        byPointer: new Map(),
-        diagnostics: syntaxErrors.map((syntaxError) => ({ ...syntaxError, severity: 'error' })),
-      };
-    return locateErrors(root, errors);
-    // oxlint-disable-next-line react/exhaustive-deps -- `errors` can be a new array on every render, so list its inputs.
-  }, [root, syntaxErrors, validation, changes]);
-  useEffect(() => {
-    // Every field subscribes, so do not notify them on each keystroke of a valid draft.
-    if (byPointer.size > 0 || fieldErrors.get().size > 0) fieldErrors.set(byPointer);
-  }, [fieldErrors, byPointer]);
+  const errors = changes?.length === 0 ? undefined : validation?.errors;
+  const { diagnostics, fieldErrors } = useLocatedErrors(view.parsed, errors);
 
   /** Whether the errors are for the current text. */
   const isValidated = !root || changes?.length === 0 || validation?.text === view.text;

@@ -5,14 +5,13 @@ import { polled } from '../../api/freshness';
 import { configsQuery, instancesQuery } from '../../api/queries';
 import { untrackedReadsNote } from '../../editing/publishing/connected-instances';
 import { describeApp } from '../../ui/app-names';
-import { QueryView } from '../../ui/query-view';
+import { QueryView, combineQueries } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { EnvironmentBadge } from '../../ui/environment';
 import { useCompleteFamily } from '../../ui/project-family';
 import type { Project, ProjectFamily } from '../../ui/project-family';
-import { RelativeTime } from '../../ui/relative-time';
 import { StatusBadge } from '../../ui/status-badge';
-import { Table } from '../../ui/table';
+import { Table, TimeCell } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { useFailuresElsewhere } from '../change-health/app-status';
 
@@ -36,16 +35,11 @@ function FamilyInstances({ family, current }: { family: ProjectFamily; current: 
     queries: projects.map(({ id }) => ({ ...instancesQuery(id, current.key), ...polled('fast') })),
   });
   const lists = results.flatMap(({ data }) => data ?? []);
-  const query = {
-    data: lists.length === results.length ? lists : undefined,
-    error: results.find(({ error }) => error)?.error,
-    refetch: () => Promise.all(results.map(({ refetch }) => refetch())),
-  };
   const processes = lists.flatMap(({ items }) => items);
   const unreachableNodes = [...new Set(lists.flatMap((list) => list.unreachableNodes))];
   const scopeNote = coversEnvironments && 'This covers base and the environments in which you have a role.';
   return (
-    <QueryView query={query}>
+    <QueryView query={combineQueries(results)}>
       {() => (
         <>
           {unreachableNodes.length > 0 && (
@@ -190,9 +184,7 @@ function InstanceRow({ processes, environment, status, isFailing }: InstanceRowP
           </div>
         ))}
       </td>
-      <td className="col-narrow" data-label="Connected">
-        <RelativeTime time={connectedSince} />
-      </td>
+      <TimeCell time={connectedSince} label="Connected" />
     </tr>
   );
 }

@@ -1,24 +1,23 @@
 import { Group, Paper, Stack, Title } from '@mantine/core';
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
-import { changesetsQuery, projectPermissionsQuery } from '../../api/queries';
+import { changesetsQuery } from '../../api/queries';
 import { useAllDrafts, useDrafts } from '../../editing/document/drafts';
 import { undoTitle } from '../../editing/publishing/undo-title';
 import { useProjectFamily } from '../../ui/project-family';
-import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
-import { TextLink } from '../../ui/links';
-import { LoadMore } from '../../ui/load-more';
+import { TextLink, ConfigLink } from '../../ui/links';
+import { PagedView } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { Screen } from '../../ui/screen';
-import { RelativeTime } from '../../ui/relative-time';
-import { Table, RowButton } from '../../ui/table';
-import { UserText } from '../../ui/user-text';
+import { Table, RowButton, TimeCell } from '../../ui/table';
+import { UserText, UserNote } from '../../ui/user-text';
 import { DraftList } from './draft-list';
 import { PublishDrafts } from './publish-drafts';
 import { UndoDialog } from './undo-dialog';
+import { usePermission } from '../../api/use-permission';
 
 /** Lists the drafts in this browser tab outside of any project. */
 export function AllDraftsScreen() {
@@ -53,7 +52,7 @@ export function DraftsScreen() {
           <DraftList drafts={otherDrafts} />
         </Stack>
       )}
-      <QueryView query={list}>
+      <PagedView query={list}>
         {(items) =>
           items.length > 0 ? (
             <Stack gap="xs">
@@ -71,8 +70,7 @@ export function DraftsScreen() {
             )
           )
         }
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
     </Screen>
   );
 }
@@ -83,7 +81,7 @@ interface ChangesetsProps {
 }
 
 function Changesets({ projectId, changesets: items }: ChangesetsProps) {
-  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const canUndo = usePermission(projectId, 'config.update');
   const [changesetToUndo, setChangesetToUndo] = useState<ApiSchemas['ChangesetDto']>();
   /**
    * Maps the ID of each changeset that undid another to an "Undo: …" title, which replaces the title that the server
@@ -102,23 +100,16 @@ function Changesets({ projectId, changesets: items }: ChangesetsProps) {
                 <b>
                   <UserText>{name}</UserText>
                 </b>
-                {note && note !== name && (
-                  <div className="aside">
-                    <UserText>{note}</UserText>
-                  </div>
-                )}
+                {note && note !== name && <UserNote text={note} />}
               </td>
               <td>
                 {items.slice(0, 6).map(({ projectId: itemProjectId, key, version }, index) => (
                   <span key={`${itemProjectId} ${key}`}>
                     {index > 0 && ', '}
-                    <TextLink
-                      to="/projects/$projectId/configs/$key"
-                      params={{ projectId: itemProjectId, key }}
+                    <ConfigLink
+                      config={{ projectId: itemProjectId, key }}
                       search={{ tab: 'history', ...(version > 1 && { from: version - 1, to: version }) }}
-                    >
-                      <UserText isCode>{key}</UserText>
-                    </TextLink>
+                    />
                   </span>
                 ))}
                 {items.length > 6 && ` and ${items.length - 6} more`}
@@ -126,19 +117,16 @@ function Changesets({ projectId, changesets: items }: ChangesetsProps) {
               <td data-label="By">
                 <Person id={createdBy} name={createdByName} />
               </td>
-              <td className="col-narrow">
-                <RelativeTime time={createdAt} />
-              </td>
+              <TimeCell time={createdAt} />
               <td className="col-narrow">
                 <Group justify="flex-end">
                   {isPartlyUndone && <span className="tag">partly undone</span>}
                   {isUndone ? (
                     <span className="tag">undone</span>
                   ) : (
-                    access?.permissions.includes('config.update') && (
+                    canUndo && (
                       <RowButton
                         label="Undo"
-
                         target={name}
                         onClick={() => setChangesetToUndo({ ...changeset, title: name })}
                       />

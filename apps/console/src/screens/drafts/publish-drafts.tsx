@@ -24,7 +24,7 @@ import { holdsPlainData } from '../../ui/plain-data-context';
 import { ChangeList } from '../../ui/change-list';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { EnvironmentBadge, environmentNameOf } from '../../ui/environment';
-import { TextLink } from '../../ui/links';
+import { ConfigLink } from '../../ui/links';
 import { undoChangesets } from '../../editing/publishing/undo-changes';
 import { reportPublished } from '../../editing/publishing/pending-restarts';
 import { UserText } from '../../ui/user-text';
@@ -154,8 +154,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
           canRollOut={targets.length <= 1}
           {...(separateTarget && { previewErrors: stageErrorsIn(separateTarget.id) })}
           onPublish={(intent) => publish.mutate({ submittedDrafts: selectedDrafts, intent })}
-          isPublishing={publish.isPending}
-          error={publish.error}
+          mutation={publish}
           onOutdated={() => drafts.forEach(refetchConfig)}
           disabledReason={
             selectedDrafts.length === 0
@@ -262,9 +261,7 @@ function DraftRow({ family, review, previews, isSelected, onToggle }: DraftRowPr
           disabled={!isReady}
           onChange={onToggle}
         />
-        <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
-          <UserText isCode>{key}</UserText>
-        </TextLink>
+        <ConfigLink config={{ projectId, key }} fw={600} />
         {family.hasEnvironments && project && <EnvironmentBadge project={project} />}
         <ConfirmButton
           ml="auto"

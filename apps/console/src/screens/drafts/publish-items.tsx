@@ -241,8 +241,7 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
         projectId={strictestProjectId}
         label={hasCheckboxes ? `${submitLabel} ${selectedCount}` : submitLabel}
         onPublish={publish.mutate}
-        isPublishing={publish.isPending}
-        error={publish.error}
+        mutation={publish}
         onOutdated={onOutdated}
         needsApproval={selectedItems.some(needsApproval)}
         canRollOut={selectedBatches.length <= 1 && canRollOut(selectedItems)}

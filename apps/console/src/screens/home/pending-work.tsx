@@ -8,7 +8,6 @@ import { projectsByIdQuery } from '../../api/overview';
 import type { RolloutSummary } from '../../api/rollouts';
 import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import { ClampedText } from '../../ui/clamped-text';
-import { ErrorAlert } from '../../ui/error-alert';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { ScheduledTime } from '../../ui/scheduled-time';
@@ -19,6 +18,7 @@ import { maxWorkItems, useCurrentWork } from './current-work';
 import { HomeSection } from './home-section';
 import { WaitingLinks } from './waiting-links';
 import { blockingReasonOf, isOnlyWaiting } from '../change-requests/request-problem';
+import { QueryError } from '../../ui/query-view';
 
 /** Returns the next scheduled event of each change request, soonest first. Failed ones stay, because they are overdue. */
 const upcomingEvents = (requests: readonly ChangeRequest[]) =>
@@ -100,15 +100,9 @@ export function PendingWork() {
   return (
     <div className="home-work">
       {Object.entries({ 'your reviews': waiting, 'emergencies and schedules': active, rollouts: unfinished }).map(
-        ([subject, { error, refetch }]) =>
-          error && (
-            <ErrorAlert
-              key={subject}
-              title={`Could not load ${subject}`}
-              error={error}
-              onRetry={() => void refetch()}
-            />
-          ),
+        ([subject, query]) => (
+          <QueryError key={subject} title={`Could not load ${subject}`} query={query} />
+        ),
       )}
       {isTruncated && (
         <div role="status">

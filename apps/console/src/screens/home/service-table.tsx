@@ -6,8 +6,7 @@ import { lastEnvironmentOf } from '../../shell/last-environment';
 import { byStage, listedNameOf } from '../../ui/environment';
 import { Filter } from '../../ui/filter';
 import { Icon } from '../../ui/icons';
-import { LoadMore } from '../../ui/load-more';
-import { QueryView } from '../../ui/query-view';
+import { PagedView } from '../../ui/load-more';
 import { RelativeTime } from '../../ui/relative-time';
 import { revealBidiControls, UserText } from '../../ui/user-text';
 import { type FailingApp, failuresElsewhere, listFailingApps, useSuspectedApps } from '../change-health/app-status';
@@ -66,7 +65,7 @@ export function ServiceTable({ q }: { readonly q: string }) {
       {unreachableNodes.length > 0 && (
         <div role="status">{unreachableNodes.join(', ')} did not respond, so connected services may be missing.</div>
       )}
-      <QueryView query={list}>
+      <PagedView query={list}>
         {(projects) =>
           projects.length === 0 ? (
             <p className="home-meta">No matching projects</p>
@@ -96,8 +95,7 @@ export function ServiceTable({ q }: { readonly q: string }) {
             </table>
           )
         }
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
     </HomeSection>
   );
 }

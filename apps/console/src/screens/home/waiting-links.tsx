@@ -3,10 +3,10 @@ import { lazy, Suspense, useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import { waitingLinksQuery } from '../../api/overview';
 import type { WaitingLink } from '../../api/overview';
-import { ErrorAlert } from '../../ui/error-alert';
 import { RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { HomeSection } from './home-section';
+import { QueryError } from '../../ui/query-view';
 
 const LinkTogether = lazy(async () => ({ default: (await import('../sharing/link-together')).LinkTogether }));
 
@@ -20,7 +20,7 @@ export function WaitingLinks() {
   const offers = [...new Set(links.map(offerOf))].sort();
   return (
     <>
-      {error && <ErrorAlert title="Could not load the shared configs" error={error} onRetry={() => void refetch()} />}
+      <QueryError title="Could not load the shared configs" query={{ error, refetch }} />
       {offers.length > 0 && (
         <HomeSection title="Waiting for you to link">
           <ul className="home-list">

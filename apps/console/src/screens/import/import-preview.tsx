@@ -98,8 +98,7 @@ export function ImportPreview({ plan: initialPlan, onBack, onClose }: ImportPrev
         projectId={projectId}
         label="Import"
         onPublish={publish.mutate}
-        isPublishing={publish.isPending}
-        error={publish.error}
+        mutation={publish}
         needsApproval={items.some(needsApproval)}
         canRollOut={batches.length === 1 && canRollOut(items)}
         previewErrors={items.flatMap(({ errors }) => errors)}

@@ -1,6 +1,5 @@
 import { Alert, Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { api, dataOf } from '../../api/client';
 import { schemaQuery } from '../../api/queries';
 import { applyEdits, setValue } from '../../json/json-edits';
 import { JsonText } from '../../json/json-text';
@@ -8,6 +7,7 @@ import { useChange } from '../../ui/use-change';
 import { UserText } from '../../ui/user-text';
 import { useSchemaPermissions } from '../schemas/owners';
 import type { ImportedFile } from './read-file';
+import { updateSchema } from '../../api/schemas';
 
 export interface TypedFile {
   readonly file: ImportedFile;
@@ -41,7 +41,7 @@ export function InferredTypes({ onChanged, ...typedFile }: TypedFile & { readonl
       for (const { name, type } of mismatches)
         text = applyEdits(text, setValue(text, ['properties', name, 'type'], JSON.stringify([type, 'string'])));
       const body = { content: new JsonText(text), expectedVersion: version };
-      return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId }, header }, body }));
+      return updateSchema(schemaId, body, header);
     },
     {
       successMessage: ({ name, version }) => `Published version ${version} of the schema ${name}.`,

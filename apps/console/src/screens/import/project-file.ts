@@ -4,7 +4,7 @@ import { checkAgainstSchema } from '../../api/content-check';
 import { delegationQuery } from '../../api/delegation';
 import { findConfig } from '../../api/find-config';
 import { currentUserQuery, queryClient, schemaQuery } from '../../api/queries';
-import { searchSchemas } from '../../api/search-schemas';
+import { searchSchemas } from '../../api/schemas';
 import { JsonText, writeJson } from '../../json/json-text';
 import { parseTextValue } from '../../json/text-values';
 import type { ProjectFamily } from '../../ui/project-family';

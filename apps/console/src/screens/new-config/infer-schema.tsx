@@ -1,7 +1,6 @@
 import { chooseSchemaName } from '@config-guardian/values';
 import { Button, Group, Text } from '@mantine/core';
-import { api, dataOf } from '../../api/client';
-import { searchSchemas } from '../../api/search-schemas';
+import { searchSchemas, createSchema } from '../../api/schemas';
 import { useChange } from '../../ui/use-change';
 import type { ImportedFile } from '../import/read-file';
 import { JsonText } from '../../json/json-text';
@@ -29,7 +28,7 @@ export function InferSchema({ file, configKey, baseProjectId, onCreated }: Infer
       const { inferSchemaOf } = await import('../import/read-file');
       const content = new JsonText(inferSchemaOf(file));
       const body = { name: schema.name, ...toOwnerField(baseProjectId), content, note: `Inferred from ${configKey}` };
-      return await dataOf(api.POST('/v1/schemas', { params: { header }, body }));
+      return await createSchema(body, header);
     },
     { onDone: ({ id }) => onCreated(id), showsErrorsInline: true },
   );

@@ -3,7 +3,7 @@ import { Button, Group, Tabs, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { checkAgainstSchema } from '../../api/content-check';
-import { Subject, useSubject } from '../../api/subject';
+import { useSubject } from '../../api/subject';
 import '../config/config.css';
 import { type EditSession, toBaseVersion } from '../../editing/document/edit-session';
 import { describeIncomplete } from '../../editing/document/incomplete-input';
@@ -15,12 +15,10 @@ import { ConfigForm } from '../../editing/form/config-form';
 import { compileBundle } from '../../editing/schema/subschema';
 import { initialValue } from '../../editing/schema/initial-value';
 import '../../editing/form/form.css';
-import type { LocatedErrors } from '../../editing/form/errors/locate-errors';
 import { formatErrorWithPath } from '../../editing/form/errors/format-error';
-import { locateErrors } from '../../editing/form/errors/locate-errors';
-import type { ErrorsByPointer } from '../../editing/form/form-context';
 import { JsonText } from '../../json/json-text';
 import { QueryView } from '../../ui/query-view';
+import { useLocatedErrors } from '../../editing/form/errors/use-located-errors';
 
 interface InitialContentProps {
   readonly schemaId: string;
@@ -68,20 +66,12 @@ function ContentEditor({
     else editSession.base.set(initial);
   }, [editSession, initial]);
   const isInitialized = useSubject(editSession.base) === initial;
-  const [fieldErrors] = useState(() => new Subject<ErrorsByPointer>(new Map()));
   const { text, parsed } = useSubject(document.view);
   const incompleteReason = describeIncomplete(useSubject(document.incompleteFields));
   const isInputComplete = incompleteReason === undefined;
   const check = useMemo(() => checkAgainstSchema(schemaId), [schemaId]);
   const validation = useValidation(parsed.root && text, check);
-  const { byPointer, diagnostics } = useMemo((): LocatedErrors => {
-    if (parsed.root) return locateErrors(parsed.root, validation?.errors ?? []);
-    return {
-      byPointer: new Map(),
-      diagnostics: parsed.syntaxErrors.map((syntaxError) => ({ ...syntaxError, severity: 'error' })),
-    };
-  }, [parsed, validation]);
-  useEffect(() => fieldErrors.set(byPointer), [fieldErrors, byPointer]);
+  const { diagnostics, fieldErrors } = useLocatedErrors(parsed, validation?.errors);
   const [error] = validation?.errors ?? [];
   const disabledReason = !parsed.root
     ? `Invalid JSON: ${diagnostics[0]?.message}`

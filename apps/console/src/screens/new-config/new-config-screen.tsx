@@ -22,7 +22,7 @@ import { truncateTitle } from '../../editing/publishing/request-notices';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { SecretsProvider } from '../../editing/secret-inputs/secrets-provider';
-import { TextLink } from '../../ui/links';
+import { BackLink } from '../../ui/links';
 import { reportPublished } from '../../editing/publishing/pending-restarts';
 import { notifyError } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
@@ -75,11 +75,7 @@ function NewConfigForm({ projectId }: { readonly projectId: string }) {
     <Screen
       title="Create config"
       actions={<ImportButton onImport={form.importFile} />}
-      back={
-        <TextLink to="/projects/$projectId/configs" params={{ projectId }} inherit>
-          Configs
-        </TextLink>
-      }
+      back={<BackLink to="/projects/$projectId/configs" params={{ projectId }} label="Configs" />}
     >
       <Stack maw="46rem">
         <RestoredDraft editSession={editSession} />
@@ -256,8 +252,7 @@ function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig }
           projectId={projectId}
           label="Create config"
           onPublish={(intent) => create.mutate(intent, { onSuccess })}
-          isPublishing={create.isPending}
-          error={create.error}
+          mutation={create}
           disabled={disabledReason !== undefined}
           isValidated={isValidated}
           changes={[{ projectId, operation: 'create', ...(schemaId && { schemaId }) }]}

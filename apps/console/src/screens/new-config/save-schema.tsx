@@ -1,10 +1,10 @@
 import { Button, Group, Text } from '@mantine/core';
-import { api, dataOf } from '../../api/client';
 import { useChange } from '../../ui/use-change';
 import { JsonText } from '../../json/json-text';
 import { ErrorAlert } from '../../ui/error-alert';
 import { toOwnerField } from '../schemas/owners';
 import type { GeneratedSchema } from './schema-generator';
+import { createSchema } from '../../api/schemas';
 
 interface SaveSchemaProps {
   readonly generated: GeneratedSchema;
@@ -16,13 +16,7 @@ interface SaveSchemaProps {
 export function SaveSchema({ generated, onSaved, onBack }: SaveSchemaProps) {
   const { name, text, owner, disabledReason } = generated;
   const save = useChange(
-    (_input: undefined, header) =>
-      dataOf(
-        api.POST('/v1/schemas', {
-          params: { header },
-          body: { name, ...toOwnerField(owner), content: new JsonText(text) },
-        }),
-      ),
+    (_input: undefined, header) => createSchema({ name, ...toOwnerField(owner), content: new JsonText(text) }, header),
     { successMessage: () => 'Schema saved. Now create the config.', showsErrorsInline: true },
   );
   return (

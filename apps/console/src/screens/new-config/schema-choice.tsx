@@ -3,12 +3,11 @@ import { Anchor, Group } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { api, dataOf } from '../../api/client';
 import { useAction } from '../../api/actions';
 import { delegationQuery } from '../../api/delegation';
 import { projectPermissionsQuery, schemaQuery, schemasQuery } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
-import { searchSchemas } from '../../api/search-schemas';
+import { searchSchemas, createSchema } from '../../api/schemas';
 import { JsonText } from '../../json/json-text';
 import { TextLink } from '../../ui/links';
 import { notifyError } from '../../ui/notices';
@@ -47,7 +46,7 @@ function usePermissiveSchema(projectId: string, onChoose: (schemaId: string) => 
         description: permissiveSchemaDescription,
         content: new JsonText('true'),
       };
-      return await retryWrite((header) => dataOf(api.POST('/v1/schemas', { params: { header }, body })));
+      return await retryWrite((header) => createSchema(body, header));
     },
     onSuccess: ({ id }) => onChoose(id),
     onError: notifyError,

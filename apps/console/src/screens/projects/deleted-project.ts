@@ -1,5 +1,4 @@
 import { api, dataOf } from '../../api/client';
-import { retryWrite } from '../../api/retry-write';
 import type { Restorable } from '../../shell/restore-deleted';
 
 /** Describes how to restore a deleted project. Restoring it also restores its environments. */
@@ -8,13 +7,11 @@ export const toRestorableProject = ({ id, name }: Pick<Restorable, 'id' | 'name'
   name,
   // Only a project without protection can be deleted.
   caveat: 'It is NOT protected, nor is any environment of it. To require approvals, open Settings › Protection.',
-  restore: (newName) =>
-    retryWrite((header) =>
-      dataOf(
-        api.POST('/v1/projects/{projectId}/restore', {
-          params: { path: { projectId: id }, header },
-          body: { ...(newName !== undefined && { name: newName }) },
-        }),
-      ),
+  restore: (header, newName) =>
+    dataOf(
+      api.POST('/v1/projects/{projectId}/restore', {
+        params: { path: { projectId: id }, header },
+        body: { name: newName },
+      }),
     ),
 });

@@ -1,9 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { deletedProjectsQuery } from '../../api/deletion';
-import { currentUserQuery, projectQuery } from '../../api/queries';
+import { projectQuery } from '../../api/queries';
 import { DeletedList } from '../../shell/deleted-list';
 import { ProjectName } from '../../ui/environment';
 import { toRestorableProject } from './deleted-project';
+import { useCanOpen } from '../../api/use-permission';
 
 interface DeletedEnvironmentProps {
   readonly environment: string;
@@ -15,10 +16,8 @@ interface DeletedEnvironmentProps {
  * if the user has access to it.
  */
 function DeletedEnvironment({ environment, parentId }: DeletedEnvironmentProps) {
-  const { data: currentUser } = useQuery(currentUserQuery());
-  const canSeeParent =
-    currentUser?.isAdmin === true || currentUser?.roles.some(({ projectId }) => projectId === parentId) === true;
-  const { data: parent } = useQuery({ ...projectQuery(parentId ?? ''), enabled: parentId !== null && canSeeParent });
+  const canOpen = useCanOpen();
+  const { data: parent } = useQuery({ ...projectQuery(parentId ?? ''), enabled: canOpen(parentId) });
   return <ProjectName projectName={parent?.name} environment={environment} />;
 }
 

@@ -1,9 +1,9 @@
+import { isPolicyError, isApprovalError } from '@config-guardian/values';
 import { Checkbox } from '@mantine/core';
 import type { ApiSchemas } from '../../api/client';
 import { formatContentError, formatErrorWithPath } from '../../editing/form/errors/format-error';
 import { changesBetween } from '../../json/json-changes';
 import { kindOf, parseJson } from '../../json/json-tree';
-import { isSafeguardError } from '../../editing/publishing/stages/safeguard-notices';
 import { resolvesToString } from '../../json/secret-references';
 import { ChangeList, toChanges } from '../../ui/change-list';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -12,12 +12,9 @@ import { joinSentences } from '../../api/problem';
 
 type Item = ApiSchemas['ChangesetDryRunDto']['items'][number];
 
-/** A dry run of a change that requires approval reports this as an error on each item. */
-const isApprovalError = ({ keyword }: { readonly keyword?: string }): boolean => keyword === 'approval-required';
 export const needsApproval = ({ errors }: Pick<Item, 'errors'>): boolean => errors.some(isApprovalError);
-/** The dialog's footer offers a remedy for these errors. */
-const hasRemedy = (error: Item['errors'][number]): boolean => isApprovalError(error) || isSafeguardError(error);
-export const wouldBeRejected = ({ errors }: Pick<Item, 'errors'>): boolean => !errors.every(hasRemedy);
+/** The dialog's footer offers a remedy for errors of the policy. */
+export const wouldBeRejected = ({ errors }: Pick<Item, 'errors'>): boolean => !errors.every(isPolicyError);
 
 export const canRollOut = (items: readonly Pick<Item, 'projectId' | 'operation'>[]): boolean =>
   items.every(
@@ -30,7 +27,7 @@ const contentPrefix = /^.*?\/content(?=\/|$)/;
 export const rejectionReasons = ({ errors }: Pick<Item, 'errors'>): readonly string[] => [
   ...new Set(
     errors
-      .filter((error) => !hasRemedy(error))
+      .filter((error) => !isPolicyError(error))
       .map(({ pointer = '', ...error }) =>
         contentPrefix.test(pointer)
           ? formatErrorWithPath({ ...error, pointer: pointer.replace(contentPrefix, '') })

@@ -130,10 +130,9 @@ export function PromotionForm(props: PromotionFormProps) {
         projectId={previews.find(needsApproval)?.projectId ?? target.id}
         label={`Promote to ${target.environment}`}
         onPublish={publish.mutate}
-        isPublishing={publish.isPending}
+        mutation={publish}
         canRollOut={canRollOut(previews)}
         previewErrors={previews.flatMap(({ errors }) => errors)}
-        error={publish.error}
         onOutdated={refreshPreviews}
         disabledReason={disabledReason}
         disabled={disabledReason !== undefined || previews.length === 0}

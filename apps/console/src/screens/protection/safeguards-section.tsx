@@ -25,7 +25,7 @@ import { useSaveSettings, wouldWeaken } from '../../shell/use-save-settings';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { FormSection } from '../../ui/form-section';
-import { InlineLink } from '../../ui/links';
+import { InlineLink, RequestLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
 import { Form } from '../../ui/form';
@@ -76,9 +76,7 @@ const BlockedSchedules = ({ requests }: { readonly requests: readonly BlockedSch
     <ul className="changes">
       {requests.map(({ projectId, id: requestId, title }) => (
         <li key={`${projectId} ${requestId}`}>
-          <InlineLink to="/projects/$projectId/requests/$requestId" params={{ projectId, requestId }}>
-            <UserText>{title}</UserText>
-          </InlineLink>
+          <RequestLink projectId={projectId} requestId={requestId} label={title} />
         </li>
       ))}
     </ul>

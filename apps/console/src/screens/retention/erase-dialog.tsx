@@ -15,6 +15,7 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { InlineLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
+import { DialogButtons } from '../../ui/dialog-buttons';
 
 type Erasure = ApiSchemas['ErasureDto'];
 
@@ -92,10 +93,7 @@ export function EraseDialog({ config, version, onClose }: EraseDialogProps) {
           </QueryView>
         )}
         {erase.error && <ErrorAlert error={erase.error} />}
-        <Group justify="flex-end">
-          <Button variant="default" onClick={onClose} data-autofocus>
-            Cancel
-          </Button>
+        <DialogButtons onCancel={onClose} isCancelFocused>
           <ChangeButton
             color="red"
             disabled={!preview.isSuccess}
@@ -104,7 +102,7 @@ export function EraseDialog({ config, version, onClose }: EraseDialogProps) {
           >
             Erase permanently
           </ChangeButton>
-        </Group>
+        </DialogButtons>
       </Stack>
     </Dialog>
   );

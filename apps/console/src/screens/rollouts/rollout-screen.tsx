@@ -1,4 +1,4 @@
-import { Skeleton, Title } from '@mantine/core';
+import { Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -8,11 +8,10 @@ import { hasCode } from '../../api/problem';
 import { isActive, rolloutQuery } from '../../api/rollouts';
 import type { Rollout } from '../../api/rollouts';
 import { Empty } from '../../ui/empty';
-import { ErrorAlert } from '../../ui/error-alert';
 import { formatIgnored } from '../../editing/publishing/stages/ignored-signals';
 import { requiredWorkDescription } from '../../editing/publishing/stages/required-work';
 import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
-import { TextLink, InlineLink } from '../../ui/links';
+import { BackLink, RequestLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
 import { RolloutStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
@@ -30,18 +29,22 @@ import { useFailingApps } from './use-failing-apps';
 import './rollout.css';
 import { formatDuration } from '../../editing/publishing/stages/rollout-plan';
 import { Icon } from '../../ui/icons';
+import { QueryView } from '../../ui/query-view';
 
 export function RolloutScreen() {
   const { requestId = '' } = useParams({ strict: false });
-  const { data, error, refetch } = useQuery(rolloutQuery(requestId));
-  if (!data && hasCode(error, 'rollout-not-found'))
+  const query = useQuery(rolloutQuery(requestId));
+  if (!query.data && hasCode(query.error, 'rollout-not-found'))
     return (
       <Empty isPage icon="rollouts" title="Rollout not found">
         It may not have been started, or you may not have access to its project.
       </Empty>
     );
-  if (!data) return error ? <ErrorAlert error={error} onRetry={() => void refetch()} /> : <Skeleton h={320} />;
-  return <RolloutView key={requestId} rollout={data} />;
+  return (
+    <QueryView query={query} height={320}>
+      {(rollout) => <RolloutView key={requestId} rollout={rollout} />}
+    </QueryView>
+  );
 }
 
 function RolloutView({ rollout }: { readonly rollout: Rollout }) {
@@ -57,13 +60,11 @@ function RolloutView({ rollout }: { readonly rollout: Rollout }) {
       title={title}
       isUserText
       back={
-        <TextLink
+        <BackLink
           to={isMember ? '/projects/$projectId/requests/rollouts' : '/requests/rollouts'}
           params={{ projectId }}
-          inherit
-        >
-          Rollouts
-        </TextLink>
+          label="Rollouts"
+        />
       }
       subtitle={
         <div className="request-byline">
@@ -72,11 +73,7 @@ function RolloutView({ rollout }: { readonly rollout: Rollout }) {
             <RolloutProject rollout={rollout} />
           </span>
           <RolloutByline rollout={rollout} />
-          {isMember && (
-            <InlineLink to="/projects/$projectId/requests/$requestId" params={{ projectId, requestId }}>
-              View change request
-            </InlineLink>
-          )}
+          {isMember && <RequestLink projectId={projectId} requestId={requestId} label="View change request" />}
         </div>
       }
     >

@@ -3,9 +3,8 @@ import { useParams } from '@tanstack/react-router';
 import { rolloutsQuery } from '../../api/rollouts';
 import { useProjectFamily } from '../../ui/project-family';
 import { Empty } from '../../ui/empty';
-import { TextLink } from '../../ui/links';
-import { LoadMore } from '../../ui/load-more';
-import { QueryView } from '../../ui/query-view';
+import { BackLink } from '../../ui/links';
+import { PagedView } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
 import { RolloutRows } from './rollout-rows';
 
@@ -23,16 +22,14 @@ export function RolloutsScreen() {
       title={isGlobal ? 'All rollouts' : 'Rollouts'}
       subtitle="Changes that reach the instances in stages, and halt if those become unhealthy."
       back={
-        <TextLink
+        <BackLink
           to={isGlobal ? '/requests' : '/projects/$projectId/requests'}
           params={{ projectId: projectId ?? '' }}
-          inherit
-        >
-          {isGlobal ? 'All change requests' : 'Change requests'}
-        </TextLink>
+          label={isGlobal ? 'All change requests' : 'Change requests'}
+        />
       }
     >
-      <QueryView query={list} height={240}>
+      <PagedView query={list} height={240}>
         {(rollouts) =>
           rollouts.length > 0 ? (
             <RolloutRows rollouts={rollouts} />
@@ -42,8 +39,7 @@ export function RolloutsScreen() {
             </Empty>
           )
         }
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
     </Screen>
   );
 }

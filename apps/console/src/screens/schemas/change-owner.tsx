@@ -1,9 +1,7 @@
-import { Button, Group, Stack } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { Button, Stack } from '@mantine/core';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { Dialog } from '../../ui/dialog';
-import { api, dataOf } from '../../api/client';
 import { useChange } from '../../ui/use-change';
 import { JsonText } from '../../json/json-text';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -13,6 +11,8 @@ import { useSchemaPermissions } from './owners';
 import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';
 import { usePinned } from '../../ui/use-pinned';
 import { OwnerName } from './owner-name';
+import { OpenButton, DialogButtons } from '../../ui/dialog-buttons';
+import { updateSchema } from '../../api/schemas';
 
 interface ChangeOwnerProps {
   readonly schema: ApiSchemas['SchemaDto'];
@@ -26,15 +26,9 @@ interface ChangeOwnerProps {
  */
 export function ChangeOwner(props: ChangeOwnerProps) {
   const { isAdmin, adminProjects } = useSchemaPermissions();
-  const [isOpen, dialog] = useDisclosure();
   if (!isAdmin && adminProjects.length < 2) return null;
   return (
-    <>
-      <Button variant="default" onClick={dialog.open}>
-        Change owner
-      </Button>
-      {isOpen && <ChangeOwnerDialog {...props} onClose={dialog.close} />}
-    </>
+    <OpenButton label="Change owner">{(onClose) => <ChangeOwnerDialog {...props} onClose={onClose} />}</OpenButton>
   );
 }
 
@@ -45,7 +39,7 @@ function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { rea
   const changeOwner = useChange(
     (next: Owner, header) => {
       const body = { content: new JsonText(content.text), projectId: next, expectedVersion };
-      return dataOf(api.PUT('/v1/schemas/{schemaId}', { params: { path: { schemaId }, header }, body }));
+      return updateSchema(schemaId, body, header);
     },
     {
       successMessage: () => `Changed the owner of ${name}.`,
@@ -66,10 +60,7 @@ function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { rea
           <LatestVersion {...schema} /> It is editable by <OwnerName owner={schema.projectId} />.
         </ChangedElsewhere>
         {changeOwner.error && <ErrorAlert error={changeOwner.error} />}
-        <Group justify="flex-end">
-          <Button variant="default" onClick={onClose}>
-            Cancel
-          </Button>
+        <DialogButtons onCancel={onClose}>
           <Button
             onClick={() => owner !== undefined && changeOwner.mutate(owner)}
             loading={changeOwner.isPending}
@@ -77,7 +68,7 @@ function ChangeOwnerDialog({ schema, onDone, onClose }: ChangeOwnerProps & { rea
           >
             Save
           </Button>
-        </Group>
+        </DialogButtons>
       </Stack>
     </Dialog>
   );

@@ -4,9 +4,8 @@ import { useNavigate } from '@tanstack/react-router';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { useChange } from '../../ui/use-change';
-import { restoreDeleted } from '../../shell/restore-deleted';
+import { notifyDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
-import { notifySuccess } from '../../ui/notices';
 import { toRestorableSchema } from './deleted-schema';
 import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';
 import { usePinned } from '../../ui/use-pinned';
@@ -24,10 +23,7 @@ export function DeleteSchema({ schema }: { schema: ApiSchemas['SchemaDto'] }) {
     {
       onDone: () => {
         void navigate({ to: '/schemas' });
-        notifySuccess(`Deleted ${name}.`, {
-          label: 'Undo delete',
-          run: () => void restoreDeleted(toRestorableSchema(schema)),
-        });
+        notifyDeleted(`Deleted ${name}.`, toRestorableSchema(schema));
       },
     },
   );

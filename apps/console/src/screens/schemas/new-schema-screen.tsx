@@ -1,7 +1,6 @@
 import { Button, Group, Stack, Text, TextInput } from '@mantine/core';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useCallback, useState } from 'react';
-import { api, dataOf } from '../../api/client';
 import { useSubject } from '../../api/subject';
 import { useChange } from '../../ui/use-change';
 import { EditSession } from '../../editing/document/edit-session';
@@ -16,6 +15,7 @@ import '../config/config.css';
 import { OwnerChoice } from './owner-choice';
 import { toOwnerField, useNewOwner, useProposedSchemaName } from './owners';
 import { useSchemaDraft, validateNewSchema } from './use-schema-draft';
+import { createSchema } from '../../api/schemas';
 
 const exampleSchema = pretty(
   JSON.stringify({
@@ -53,7 +53,7 @@ export function NewSchemaScreen() {
     (_input: undefined, header) => {
       const content = new JsonText(draft.text);
       const body = { name, ...(description && { description }), ...toOwnerField(owner), content };
-      return dataOf(api.POST('/v1/schemas', { params: { header }, body }));
+      return createSchema(body, header);
     },
     { successMessage: () => 'Schema created.', onDone: () => editSession.markCreated(), showsErrorsInline: true },
   );

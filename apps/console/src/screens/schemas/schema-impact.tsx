@@ -7,7 +7,7 @@ import { api, dataOf } from '../../api/client';
 import { expensive } from '../../api/freshness';
 import { JsonText } from '../../json/json-text';
 import { formatPointer } from '../../json/pointer-labels';
-import { TextLink } from '../../ui/links';
+import { ConfigLink } from '../../ui/links';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
 
@@ -81,9 +81,7 @@ export function SchemaImpact({ schemaId, text, onChecked }: SchemaImpactProps) {
         <ul className="changes" style={{ maxHeight: '16rem', overflowY: 'auto' }}>
           {breaks.map(({ projectId, key, errors }) => (
             <li key={`${projectId} ${key}`}>
-              <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }}>
-                <UserText isCode>{key}</UserText>
-              </TextLink>{' '}
+              <ConfigLink config={{ projectId, key }} />{' '}
               <UserText>
                 {errors[0] && `${formatPointer(errors[0].pointer.replace('/content', ''))} ${errors[0].message}`}
               </UserText>

@@ -4,7 +4,6 @@ import { useQuery, useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { useCallback, useEffect, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { queryClient, schemaQuery, schemaVersionQuery, schemaVersionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
@@ -22,7 +21,7 @@ import type { SchemaSearch } from '../../editing/schema-table/schema-search';
 import { SchemaEditor } from '../../editing/schema-table/schema-editor';
 import { ChangeButton } from '../../ui/change-button';
 import { Empty } from '../../ui/empty';
-import { TextLink } from '../../ui/links';
+import { TextLink, BackLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
 import { ErrorAlert } from '../../ui/error-alert';
 import { useSteadyHeight } from '../../ui/steady-height';
@@ -37,11 +36,11 @@ import { OwnerName } from './owner-name';
 import { useSchemaPermissions } from './owners';
 import { useSchemaDraft } from './use-schema-draft';
 import type { SchemaDraft } from './use-schema-draft';
-import { QueryView } from '../../ui/query-view';
-import { LoadMore } from '../../ui/load-more';
+import { PagedView } from '../../ui/load-more';
 import { notifyError } from '../../ui/notices';
-import { Table, RowButton } from '../../ui/table';
+import { Table, RowButton, TimeCell } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
+import { updateSchema } from '../../api/schemas';
 
 export function SchemaScreen() {
   const { schemaId } = useParams({ from: '/schemas/$schemaId' });
@@ -110,11 +109,7 @@ function Editor({ current, editSession }: EditorProps) {
     <Screen
       title={name}
       isUserText
-      back={
-        <TextLink to="/schemas" inherit>
-          Schemas
-        </TextLink>
-      }
+      back={<BackLink to="/schemas" label="Schemas" />}
       subtitle={
         <>
           Version {version}, <RelativeTime time={updatedAt} /> · JSON Schema {current.draft} · editable by{' '}
@@ -184,11 +179,10 @@ function PublishSchema({ current: { id: schemaId, version }, editSession, draft,
   const isChanged = parsed.root !== undefined && !matchesBase;
   const save = useChange(
     (_input: undefined, header) =>
-      dataOf(
-        api.PUT('/v1/schemas/{schemaId}', {
-          params: { path: { schemaId }, header },
-          body: { content: new JsonText(text), expectedVersion: base.version, ...(note && { note }) },
-        }),
+      updateSchema(
+        schemaId,
+        { content: new JsonText(text), expectedVersion: base.version, ...(note && { note }) },
+        header,
       ),
     {
       successMessage: (saved) => `Published version ${saved.version} of the schema.`,
@@ -265,7 +259,7 @@ function SchemaVersions({ schemaId, current, onRestore }: SchemaVersionsProps) {
   return (
     <Stack gap="xs">
       <Title order={2}>Versions</Title>
-      <QueryView query={list} height={80}>
+      <PagedView query={list} height={80}>
         {(items) => (
           <Table columns={['Version', 'Reason', 'When']} hasActions>
             {items.map(({ version, note, createdAt }) => (
@@ -274,14 +268,11 @@ function SchemaVersions({ schemaId, current, onRestore }: SchemaVersionsProps) {
                   {version}
                 </td>
                 <td className="col-wide">{note && <UserText>{note}</UserText>}</td>
-                <td className="col-narrow">
-                  <RelativeTime time={createdAt} />
-                </td>
+                <TimeCell time={createdAt} />
                 <td className="col-narrow">
                   {onRestore && version !== current && (
                     <RowButton
                       label="Restore"
-
                       onClick={() => void restore(version).catch(notifyError)}
                       target={`version ${version}`}
                     />
@@ -291,8 +282,7 @@ function SchemaVersions({ schemaId, current, onRestore }: SchemaVersionsProps) {
             ))}
           </Table>
         )}
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
     </Stack>
   );
 }

@@ -3,17 +3,15 @@ import { useNavigate, useSearch } from '@tanstack/react-router';
 import { deletedSchemasQuery } from '../../api/deletion';
 import { schemasQuery } from '../../api/queries';
 import { DeletedList } from '../../shell/deleted-list';
-import { QueryView } from '../../ui/query-view';
 import { ClampedText } from '../../ui/clamped-text';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
 import { Icon } from '../../ui/icons';
 import { ButtonLink, InlineLink, TextLink } from '../../ui/links';
-import { LoadMore } from '../../ui/load-more';
+import { PagedView } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
-import { RelativeTime } from '../../ui/relative-time';
-import { Table } from '../../ui/table';
-import { UserText } from '../../ui/user-text';
+import { Table, TimeCell } from '../../ui/table';
+import { UserText, UserNote } from '../../ui/user-text';
 import { toRestorableSchema } from './deleted-schema';
 import { OwnerName } from './owner-name';
 import { useOwnerName, useSchemaPermissions } from './owners';
@@ -57,7 +55,7 @@ export function SchemasScreen() {
           onChange={(text) => void navigate({ to: '/schemas', search: { q: text, project }, replace: true })}
         />
       )}
-      <QueryView query={list}>
+      <PagedView query={list}>
         {(items) =>
           items.length === 0 ? (
             <Empty
@@ -76,29 +74,20 @@ export function SchemasScreen() {
                       <ClampedText text={name} />
                     </TextLink>
                   </td>
-                  <td>
-                    {description && (
-                      <div className="aside">
-                        <UserText>{description}</UserText>
-                      </div>
-                    )}
-                  </td>
+                  <td>{description && <UserNote text={description} />}</td>
                   <td data-label="Editable by">
                     <OwnerName owner={projectId} />
                   </td>
                   <td className="col-narrow" data-label="Version">
                     {version}
                   </td>
-                  <td className="col-narrow" data-label="Updated">
-                    <RelativeTime time={updatedAt} />
-                  </td>
+                  <TimeCell time={updatedAt} label="Updated" />
                 </tr>
               ))}
             </Table>
           )
         }
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
       {canCreate && <DeletedList query={deletedSchemasQuery(project)} toRestorable={toRestorableSchema} />}
     </Screen>
   );

@@ -1,10 +1,10 @@
-import type { Diagnostic } from '@codemirror/lint';
-import { useEffect, useMemo } from 'react';
+import { useEffect } from 'react';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../editing/document/edit-session';
 import { describeIncomplete } from '../../editing/document/incomplete-input';
 import { findContradiction } from '../../editing/schema-table/contradictions';
 import type { Owner } from './owners';
+import { useLocatedErrors } from '../../editing/form/errors/use-located-errors';
 
 export type SchemaDraft = ReturnType<typeof useSchemaDraft>;
 
@@ -13,10 +13,7 @@ export function useSchemaDraft(editSession: EditSession) {
   const { text, parsed } = useSubject(editSession.document.view);
   const incompleteReason = describeIncomplete(useSubject(editSession.document.incompleteFields));
   const inputError = parsed.root ? (incompleteReason ?? findContradiction(parsed.root)) : 'Invalid JSON';
-  const diagnostics = useMemo(
-    (): readonly Diagnostic[] => parsed.syntaxErrors.map((error) => ({ ...error, severity: 'error' })),
-    [parsed.syntaxErrors],
-  );
+  const { diagnostics } = useLocatedErrors(parsed);
   useEffect(() => editSession.autosave(), [editSession]);
   return { text, parsed, inputError, diagnostics };
 }

@@ -1,19 +1,17 @@
-import { Button } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { pagedConfigSearchQuery } from '../../api/search';
 import { SearchMatches, Highlighted, searchTermsOf } from '../../shell/search-matches';
 import { QualifiedName, useProjectInfos } from '../../editing/publishing/project-info';
-import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
 import { TextLink } from '../../ui/links';
-import { LoadMore } from '../../ui/load-more';
+import { PagedView } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { ReplaceDialog } from './replace-dialog';
+import { OpenButton } from '../../ui/dialog-buttons';
 
 /** Searches the configs of all projects that the user can access. */
 export function SearchScreen() {
@@ -22,16 +20,11 @@ export function SearchScreen() {
   const list = useInfiniteQuery({ ...pagedConfigSearchQuery(q), enabled: q !== '' });
   const projectInfos = useProjectInfos((list.data ?? []).map(({ projectId }) => projectId));
   const words = searchTermsOf(q);
-  const [isReplacing, replaceDialog] = useDisclosure();
   return (
     <Screen
       title="Search"
       subtitle="Searches keys, field names and values in all your projects, production first. Secrets are not searched."
-      actions={
-        <Button variant="default" onClick={replaceDialog.open}>
-          Replace
-        </Button>
-      }
+      actions={<OpenButton label="Replace">{(onClose) => <ReplaceDialog find={q} onClose={onClose} />}</OpenButton>}
     >
       <Filter
         label="Search in all projects"
@@ -44,7 +37,7 @@ export function SearchScreen() {
           Enter a key, a value or part of a name, or combine several.
         </Empty>
       ) : (
-        <QueryView query={list} height={240}>
+        <PagedView query={list} height={240}>
           {(items) =>
             items.length === 0 ? (
               <Empty icon="search" title="No results">
@@ -76,10 +69,8 @@ export function SearchScreen() {
               </Table>
             )
           }
-        </QueryView>
+        </PagedView>
       )}
-      {q !== '' && <LoadMore {...list} />}
-      {isReplacing && <ReplaceDialog find={q} onClose={replaceDialog.close} />}
     </Screen>
   );
 }

@@ -1,6 +1,5 @@
 import { useState } from 'react';
-import { TextLink } from '../../ui/links';
-import { UserText } from '../../ui/user-text';
+import { ConfigLink } from '../../ui/links';
 
 const maxCollapsedKeys = 5;
 
@@ -18,9 +17,7 @@ export function SecretUsages({ projectId, keys }: SecretUsagesProps) {
       {(isExpanded ? keys : keys.slice(0, maxCollapsedKeys)).map((key, index) => (
         <span key={key}>
           {index > 0 && ', '}
-          <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} underline="always">
-            <UserText isCode>{key}</UserText>
-          </TextLink>
+          <ConfigLink config={{ projectId, key }} underline="always" />
         </span>
       ))}
       {!isExpanded && (

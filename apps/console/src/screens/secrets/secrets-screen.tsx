@@ -2,7 +2,7 @@ import { Button, Stack, Text, Title, Group } from '@mantine/core';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import { projectPermissionsQuery, configQuery, queryClient } from '../../api/queries';
+import { configQuery, queryClient } from '../../api/queries';
 import { useAction } from '../../api/actions';
 import type { Secret } from '../../editing/secret-inputs/secrets';
 import { secretsQuery, useDeleteSecret } from '../../editing/secret-inputs/secrets';
@@ -31,6 +31,7 @@ import { UserText } from '../../ui/user-text';
 import { publishText, buildPublishRequest } from '../config/publish-config';
 import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';
 import { usePinned } from '../../ui/use-pinned';
+import { usePermission } from '../../api/use-permission';
 
 /** Loads the secrets of the given projects. Projects whose secrets are not loaded or not accessible are omitted. */
 const useSecretsOf = (projects: readonly Project[]) =>
@@ -46,11 +47,10 @@ const useSecretsOf = (projects: readonly Project[]) =>
 export function SecretsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/secrets' });
   const list = useQuery(secretsQuery(projectId));
-  const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const family = useProjectFamily(projectId);
   const relatedProjects = useSecretsOf((family?.accessible ?? []).filter(({ id }) => id !== projectId));
   const [dialog, setDialog] = useState<{ readonly name?: string }>();
-  const canEdit = access?.permissions.includes('config.update') === true;
+  const canEdit = usePermission(projectId, 'config.update');
   const isEnvironment = family !== undefined && family.current.parentId !== null;
   const base = isEnvironment ? relatedProjects.find(({ project }) => project.id === family.parent?.id) : undefined;
   const missingSecrets =

@@ -90,7 +90,6 @@ export function AddEnvironment({ parentId, onClose }: { parentId: string; onClos
           ? `${create.data.apiKey ? 'API key for' : 'Added'} ${create.data.environment ?? name}`
           : 'Add environment'
       }
-      size="lg"
       submitLabel="Add environment"
       mutation={create}
       onSubmit={() => create.mutate()}

@@ -1,21 +1,19 @@
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
-import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, dataOf } from '../../api/client';
-import { projectPermissionsQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
-import { restoreDeleted } from '../../shell/restore-deleted';
+import { notifyDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import type { Project } from '../../ui/project-family';
 import { useProjectFamily } from '../../ui/project-family';
-import { notifySuccess } from '../../ui/notices';
 import { toRestorableProject } from '../projects/deleted-project';
+import { usePermission } from '../../api/use-permission';
 
 /** Deletes an environment, or the base project together with its environments. */
 export function DeleteProject({ project }: { project: Project }) {
   const { id: projectId, name, parentId } = project;
-  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const canDelete = usePermission(projectId, 'project.delete');
   const remaining = useProjectFamily(projectId)?.accessible.find(({ id }) => id !== projectId);
   const navigate = useNavigate();
   const [isConfirming, dialog] = useDisclosure();
@@ -30,14 +28,11 @@ export function DeleteProject({ project }: { project: Project }) {
       onDone: () => {
         if (parentId === null || !remaining) void navigate({ to: '/' });
         else void navigate({ to: '/projects/$projectId/settings/environments', params: { projectId: remaining.id } });
-        notifySuccess(`Deleted ${name}.`, {
-          label: 'Undo delete',
-          run: () => void restoreDeleted(toRestorableProject(project)),
-        });
+        notifyDeleted(`Deleted ${name}.`, toRestorableProject(project));
       },
     },
   );
-  if (!access?.permissions.includes('project.delete')) return null;
+  if (!canDelete) return null;
   return (
     <>
       {parentId === null ? (

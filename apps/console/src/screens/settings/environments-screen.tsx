@@ -5,7 +5,6 @@ import { useParams } from '@tanstack/react-router';
 import { formatCount } from '@config-guardian/values';
 import { projectProtectionQuery } from '../../api/change-requests';
 import { Dialog } from '../../ui/dialog';
-import { projectPermissionsQuery } from '../../api/queries';
 import { safeguardsQuery } from '../../api/rollouts';
 import { InstanceCount } from '../../editing/publishing/connected-instances';
 import type { Project } from '../../ui/project-family';
@@ -16,18 +15,18 @@ import { TextLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { Table, RowButton } from '../../ui/table';
-import { UserText } from '../../ui/user-text';
+import { UserText, UserNote } from '../../ui/user-text';
 import { summarizeSafeguards } from '../protection/safeguards-section';
 import { AddEnvironment } from './add-environment';
 import { DeleteProject } from './delete-project';
 import { ProjectForm } from './project-form';
+import { usePermission } from '../../api/use-permission';
 
 export function EnvironmentsScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/settings/environments' });
   const family = useCompleteFamily(projectId);
   const parentId = family.data?.parent?.id;
-  const { data: access } = useQuery({ ...projectPermissionsQuery(parentId ?? ''), enabled: parentId !== undefined });
-  const canCreate = access?.permissions.includes('project.update');
+  const canCreate = usePermission(parentId, 'project.update');
   const [isCreating, createDialog] = useDisclosure();
   return (
     <Screen
@@ -73,17 +72,13 @@ export function EnvironmentsScreen() {
 
 function EnvironmentRow({ project }: { project: Project }) {
   const { id: projectId, name, description, parentId } = project;
-  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  const canEdit = usePermission(projectId, 'project.update');
   const [isEditing, editDialog] = useDisclosure();
   return (
     <tr>
       <td>
         <EnvironmentBadge project={project} />
-        {parentId && description && (
-          <div className="aside">
-            <UserText>{description}</UserText>
-          </div>
-        )}
+        {parentId && description && <UserNote text={description} />}
       </td>
       <td>
         <QueryView query={useQuery(projectProtectionQuery(projectId))} height={16}>
@@ -104,7 +99,7 @@ function EnvironmentRow({ project }: { project: Project }) {
         <InstanceCount projectId={projectId}>{(count) => `${count} connected`}</InstanceCount>
       </td>
       <td className="col-narrow">
-        {parentId && access?.permissions.includes('project.update') && (
+        {parentId && canEdit && (
           <Group gap="xs" wrap="nowrap">
             <RowButton label="Edit" target={name} onClick={editDialog.open} />
             <DeleteProject project={project} />

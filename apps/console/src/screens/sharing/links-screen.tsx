@@ -1,8 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import { api, dataOf } from '../../api/client';
-import { projectPermissionsQuery } from '../../api/queries';
 import { linksQuery } from '../../api/shares';
 import type { Link } from '../../api/shares';
 import { CopyableText } from '../../ui/copyable-text';
@@ -17,13 +15,14 @@ import { RowButton, Table } from '../../ui/table';
 import { useChange } from '../../ui/use-change';
 import { UserText } from '../../ui/user-text';
 import { UnlinkDialog } from './unlink-dialog';
+import { usePermission } from '../../api/use-permission';
+import { linkConfig } from './share-and-link';
 
 /** Lists the configs that other projects have shared with this one, and lets an admin link and unlink them. */
 export function LinksScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/shared-configs' });
   const query = useQuery(linksQuery(projectId));
-  const { data: access } = useQuery(projectPermissionsQuery(projectId));
-  const canLink = access?.permissions.includes('project.update') === true;
+  const canLink = usePermission(projectId, 'project.update');
   const [selected, setSelected] = useState<Link>();
   const Dialog = selected?.isLinked ? UnlinkDialog : LinkDialog;
   return (
@@ -86,15 +85,11 @@ interface LinkDialogProps {
 }
 
 function LinkDialog({ projectId, link: { key, source }, onClose }: LinkDialogProps) {
-  const link = useChange(
-    (_input: undefined, header) => {
-      const params = { path: { projectId, key }, header };
-      return dataOf(
-        api.PUT('/v1/projects/{projectId}/links/{key}', { params, body: { sourceProjectId: source.projectId } }),
-      );
-    },
-    { showsErrorsInline: true, successMessage: () => `Linked ${key}.`, onDone: onClose },
-  );
+  const link = useChange((_input: undefined) => linkConfig(key, projectId, source.projectId), {
+    showsErrorsInline: true,
+    successMessage: () => `Linked ${key}.`,
+    onDone: onClose,
+  });
   return (
     <FormDialog
       title={`Link ${key}?`}

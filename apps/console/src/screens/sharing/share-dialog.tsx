@@ -5,7 +5,6 @@ import { useState } from 'react';
 import { useAction } from '../../api/actions';
 import { configQuery, currentUserQuery, allProjectsQuery } from '../../api/queries';
 import { listedNameOf } from '../../ui/environment';
-import { ErrorAlert } from '../../ui/error-alert';
 import { FormDialog } from '../../ui/form-dialog';
 import type { Project } from '../../ui/project-family';
 import { SearchSelect } from '../../ui/search-select';
@@ -15,6 +14,7 @@ import { UserText } from '../../ui/user-text';
 import { baseIdOf, proposePairs } from './environment-pairs';
 import { shareAndLink } from './share-and-link';
 import type { ShareOutcome, ShareTarget } from './share-and-link';
+import { QueryError } from '../../ui/query-view';
 
 interface ShareDialogProps {
   readonly projectId: string;
@@ -75,7 +75,6 @@ export function ShareDialog({ projectId, configKey, onClose }: ShareDialogProps)
   return (
     <FormDialog
       title={`Share ${configKey}`}
-      size="lg"
       submitLabel="Share"
       canSubmit={targets.length > 0 && !isLoading}
       mutation={share}
@@ -84,7 +83,7 @@ export function ShareDialog({ projectId, configKey, onClose }: ShareDialogProps)
       onClose={onClose}
     >
       <p>A consumer’s API keys can read this config, including its secrets.</p>
-      {query.error && <ErrorAlert error={query.error} onRetry={() => void query.refetch()} />}
+      <QueryError query={query} />
       <SearchSelect
         label="Add a project"
         description="Environments with the same name are paired."

@@ -1,11 +1,11 @@
 import { formatCount } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
-import { currentUserQuery } from '../../api/queries';
 import { isInEffect, sharesQuery } from '../../api/shares';
 import { ProjectName } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { InlineLink } from '../../ui/links';
+import { useCanOpen } from '../../api/use-permission';
 
 type Config = ApiSchemas['ConfigDto'];
 
@@ -27,14 +27,13 @@ function CopyNotice({
   configKey,
   source,
 }: NoticeProps & { readonly source: NonNullable<Config['source']> }) {
-  const { data: user } = useQuery(currentUserQuery());
-  const canOpenSource = user?.isAdmin === true || user?.roles.some((role) => role.projectId === source.projectId);
+  const canOpen = useCanOpen();
   return (
     <div>
       <Icon name="link" size={15} />
       <span className="grow">
         This is a read-only copy of version {source.version} in <ProjectName {...source} />.{' '}
-        {canOpenSource ? (
+        {canOpen(source.projectId) ? (
           <InlineLink to="/projects/$projectId/configs/$key" params={{ projectId: source.projectId, key: configKey }}>
             Open the source
           </InlineLink>

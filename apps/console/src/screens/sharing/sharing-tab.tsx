@@ -1,10 +1,8 @@
-import { Button, Group, Stack } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { Group, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import type { ApiSchemas } from '../../api/client';
-import { projectPermissionsQuery } from '../../api/queries';
 import { sharesQuery } from '../../api/shares';
 import type { Share } from '../../api/shares';
 import { Empty } from '../../ui/empty';
@@ -17,6 +15,8 @@ import { RowButton, Table } from '../../ui/table';
 import { useChange } from '../../ui/use-change';
 import { CopyReaders, useCopyReaders } from './copy-readers';
 import { ShareDialog } from './share-dialog';
+import { usePermission } from '../../api/use-permission';
+import { OpenButton } from '../../ui/dialog-buttons';
 
 function describeState({ isLinked, isConsumerDeleted }: Share): string {
   if (isConsumerDeleted) return 'project deleted';
@@ -26,9 +26,7 @@ function describeState({ isLinked, isConsumerDeleted }: Share): string {
 /** Lists the consumers of a config, and lets an admin share and unshare it. */
 export function SharingTab({ current: { projectId, key } }: { readonly current: ApiSchemas['ConfigDto'] }) {
   const query = useQuery(sharesQuery(projectId, key));
-  const { data: access } = useQuery(projectPermissionsQuery(projectId));
-  const canShare = access?.permissions.includes('project.update') === true;
-  const [isSharing, shareDialog] = useDisclosure();
+  const canShare = usePermission(projectId, 'project.update');
   const [shareToEnd, setShareToEnd] = useState<Share>();
   return (
     <Stack gap="xs">
@@ -37,9 +35,9 @@ export function SharingTab({ current: { projectId, key } }: { readonly current: 
           A change of this config reaches all linked projects, and a rollout tries it in each.
         </span>
         {canShare && (
-          <Button variant="default" onClick={shareDialog.open}>
-            Share…
-          </Button>
+          <OpenButton label="Share…">
+            {(onClose) => <ShareDialog projectId={projectId} configKey={key} onClose={onClose} />}
+          </OpenButton>
         )}
       </Group>
       <QueryView query={query}>
@@ -74,7 +72,6 @@ export function SharingTab({ current: { projectId, key } }: { readonly current: 
           )
         }
       </QueryView>
-      {isSharing && <ShareDialog projectId={projectId} configKey={key} onClose={shareDialog.close} />}
       {shareToEnd && (
         <UnshareDialog projectId={projectId} share={shareToEnd} onClose={() => setShareToEnd(undefined)} />
       )}

@@ -10,7 +10,7 @@ import { teamQuery } from '../../api/teams';
 import { Avatar } from '../../ui/avatar';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { Empty } from '../../ui/empty';
-import { TextLink } from '../../ui/links';
+import { TextLink, BackLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
@@ -45,11 +45,7 @@ function Team({ team, canManage }: { team: TeamDetail; canManage: boolean }) {
     <Screen
       title={team.name}
       isUserText
-      back={
-        <TextLink to="/teams" inherit>
-          Teams
-        </TextLink>
-      }
+      back={<BackLink to="/teams" label="Teams" />}
       subtitle={`${formatCount(team.members.length, 'member')}, ${formatCount(projects.length, 'project')}`}
       actions={canManage && <DeleteTeam team={team} />}
     >

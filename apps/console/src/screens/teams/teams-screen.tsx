@@ -1,5 +1,5 @@
-import { Button, TextInput } from '@mantine/core';
-import { useDisclosure, useInputState } from '@mantine/hooks';
+import { TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { api, dataOf } from '../../api/client';
@@ -10,13 +10,12 @@ import { Filter } from '../../ui/filter';
 import { FormDialog } from '../../ui/form-dialog';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
-import { LoadMore } from '../../ui/load-more';
-import { QueryView } from '../../ui/query-view';
-import { RelativeTime } from '../../ui/relative-time';
+import { PagedView } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
-import { Table } from '../../ui/table';
+import { Table, TimeCell } from '../../ui/table';
 import { useChange } from '../../ui/use-change';
 import { UserText } from '../../ui/user-text';
+import { OpenButton } from '../../ui/dialog-buttons';
 
 const maxRowsWithoutFilter = 10;
 
@@ -25,7 +24,6 @@ export function TeamsScreen() {
   const navigate = useNavigate();
   const { data: currentUser } = useQuery(currentUserQuery());
   const list = useInfiniteQuery(teamsQuery(q));
-  const [isCreating, createDialog] = useDisclosure();
   const isAdmin = currentUser?.isAdmin === true;
   const isFiltered = q !== '' || list.isPlaceholderData;
   return (
@@ -38,9 +36,9 @@ export function TeamsScreen() {
       }
       actions={
         isAdmin && (
-          <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
-            Create team
-          </Button>
+          <OpenButton label="Create team" variant="filled" leftSection={<Icon name="add" />}>
+            {(onClose) => <CreateTeam onClose={onClose} />}
+          </OpenButton>
         )
       }
     >
@@ -52,7 +50,7 @@ export function TeamsScreen() {
           onChange={(text) => void navigate({ to: '/teams', search: { q: text }, replace: true })}
         />
       )}
-      <QueryView query={list}>
+      <PagedView query={list}>
         {(teams) =>
           teams.length === 0 ? (
             <Empty
@@ -71,17 +69,13 @@ export function TeamsScreen() {
                   <td className="col-narrow" data-label="Members">
                     {memberCount}
                   </td>
-                  <td className="col-narrow col-optional">
-                    <RelativeTime time={createdAt} />
-                  </td>
+                  <TimeCell time={createdAt} isOptional />
                 </tr>
               ))}
             </Table>
           )
         }
-      </QueryView>
-      <LoadMore {...list} />
-      {isCreating && <CreateTeam onClose={createDialog.close} />}
+      </PagedView>
     </Screen>
   );
 }

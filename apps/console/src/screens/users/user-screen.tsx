@@ -9,7 +9,7 @@ import { useSubject } from '../../api/subject';
 import type { Team } from '../../api/teams';
 import { findTeam, teamsQuery, userAccessQuery, userQuery } from '../../api/teams';
 import { Empty } from '../../ui/empty';
-import { TextLink } from '../../ui/links';
+import { TextLink, BackLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
@@ -50,13 +50,7 @@ function UserAccess({ user }: { user: User }) {
     <Screen
       title={user.email}
       isUserText
-      back={
-        canManage && (
-          <TextLink to="/users" inherit>
-            Users
-          </TextLink>
-        )
-      }
+      back={canManage && <BackLink to="/users" label="Users" />}
       subtitle={<UserText>{facts.filter(Boolean).join(' · ')}</UserText>}
     >
       <QueryView query={useQuery(userAccessQuery(user.id))}>

@@ -1,47 +1,39 @@
 import type { CheckboxProps } from '@mantine/core';
-import { Button, Checkbox, Group, PasswordInput, Skeleton, TextInput } from '@mantine/core';
-import { useInputState, useDisclosure } from '@mantine/hooks';
+import { Checkbox, Group, PasswordInput, Skeleton, TextInput } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import { type ApiSchemas, api, dataOf } from '../../api/client';
 import { deletedUsersQuery } from '../../api/deletion';
 import { currentUserQuery, usersQuery } from '../../api/queries';
-import { retryWrite } from '../../api/retry-write';
 import { useChange } from '../../ui/use-change';
 import { DeletedList } from '../../shell/deleted-list';
 import { DeletionDialog } from '../../shell/deletion-dialog';
-import { restoreDeleted, type Restorable } from '../../shell/restore-deleted';
+import { type Restorable, notifyDeleted } from '../../shell/restore-deleted';
 import { Avatar } from '../../ui/avatar';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
 import { FormDialog } from '../../ui/form-dialog';
 import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
-import { LoadMore } from '../../ui/load-more';
-import { notifySuccess } from '../../ui/notices';
-import { QueryView } from '../../ui/query-view';
-import { RelativeTime } from '../../ui/relative-time';
+import { PagedView } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
-import { Table, RowButton } from '../../ui/table';
-import { UserText } from '../../ui/user-text';
+import { Table, RowButton, TimeCell } from '../../ui/table';
+import { UserText, UserNote } from '../../ui/user-text';
 import { RevokeTokensCheckbox } from '../account/revoke-tokens-checkbox';
 import { PendingRequests } from './pending-requests';
 import { ChangedElsewhere } from '../../ui/changed-elsewhere';
 import { usePinnedFields, useSubmitIfCurrent } from '../../ui/use-pinned';
+import { OpenButton } from '../../ui/dialog-buttons';
 
 const toRestorableUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'email'>): Restorable => ({
   id,
   name: email,
   nameLabel: 'New email',
-  restore: (newEmail) =>
-    retryWrite((header) =>
-      dataOf(
-        api.POST('/v1/users/{userId}/restore', {
-          params: { path: { userId: id }, header },
-          body: { ...(newEmail !== undefined && { email: newEmail }) },
-        }),
-      ),
+  restore: (header, newEmail) =>
+    dataOf(
+      api.POST('/v1/users/{userId}/restore', { params: { path: { userId: id }, header }, body: { email: newEmail } }),
     ),
 });
 
@@ -60,18 +52,13 @@ function AllUsers({ currentUserId }: { readonly currentUserId: string }) {
   const { q = '' } = useSearch({ from: '/users' });
   const navigate = useNavigate();
   const list = useInfiniteQuery(usersQuery(q));
-  const [isCreating, createDialog] = useDisclosure();
   const [userToEdit, setUserToEdit] = useState<ApiSchemas['UserDto']>();
   const [userToDelete, setUserToDelete] = useState<ApiSchemas['UserDto']>();
   const remove = useChange(
     ({ id: userId }: ApiSchemas['UserDto'], header) =>
       dataOf(api.DELETE('/v1/users/{userId}', { params: { path: { userId }, header } })),
     {
-      onDone: (_result, user) =>
-        notifySuccess('User deleted.', {
-          label: 'Undo delete',
-          run: () => void restoreDeleted(toRestorableUser(user)),
-        }),
+      onDone: (_result, user) => notifyDeleted('User deleted.', toRestorableUser(user)),
     },
   );
   return (
@@ -79,9 +66,9 @@ function AllUsers({ currentUserId }: { readonly currentUserId: string }) {
       title="Users"
       subtitle="Everyone who can sign in. Open a user to see their teams, roles and API tokens."
       actions={
-        <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
-          Create user
-        </Button>
+        <OpenButton label="Create user" variant="filled" leftSection={<Icon name="add" />}>
+          {(onClose) => <CreateUser onClose={onClose} />}
+        </OpenButton>
       }
     >
       <Filter
@@ -90,7 +77,7 @@ function AllUsers({ currentUserId }: { readonly currentUserId: string }) {
         value={q}
         onChange={(text) => void navigate({ to: '/users', search: { q: text }, replace: true })}
       />
-      <QueryView query={list}>
+      <PagedView query={list}>
         {(items) =>
           items.length === 0 ? (
             <Empty icon="members" title="No matching users" />
@@ -102,10 +89,8 @@ function AllUsers({ currentUserId }: { readonly currentUserId: string }) {
             </Table>
           )
         }
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
       <DeletedList query={deletedUsersQuery()} toRestorable={toRestorableUser} />
-      {isCreating && <CreateUser onClose={createDialog.close} />}
       {userToDelete && (
         <DeletionDialog
           kind="other"
@@ -153,16 +138,8 @@ const UserRow = ({ user, onEdit, onDelete }: UserRowProps) => (
         {user.suspendedAt && <span className="tag">suspended</span>}
       </span>
     </td>
-    <td>
-      {user.name && (
-        <div className="aside">
-          <UserText>{user.name}</UserText>
-        </div>
-      )}
-    </td>
-    <td className="col-narrow col-optional">
-      <RelativeTime time={user.createdAt} />
-    </td>
+    <td>{user.name && <UserNote text={user.name} />}</td>
+    <TimeCell time={user.createdAt} isOptional />
     <td className="col-narrow">
       <Group gap="xs" justify="flex-end" wrap="nowrap">
         <RowButton label="Edit" target={user.email} onClick={() => onEdit(user)} />

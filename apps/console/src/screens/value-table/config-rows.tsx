@@ -6,7 +6,6 @@ import { formatCount } from '@config-guardian/values';
 import { allFieldsQuery } from '../../api/values';
 import type { ValueField, ValueRow } from '../../api/values';
 import type { Draft } from '../../editing/document/drafts';
-import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 import { fieldNameOf } from './field-names';
@@ -18,6 +17,7 @@ import { CellMenu } from './table-menu';
 import { useRowDrafts } from './use-row-drafts';
 import type { DraftLookup, RowDrafts } from './use-row-drafts';
 import { ValueMarks } from './value-marks';
+import { QueryError } from '../../ui/query-view';
 
 const previewFields = 2;
 
@@ -231,7 +231,7 @@ function FieldRows({ row: listed, drafts, loadsAll, onLoadAll }: FieldRowsProps)
         <tr className="values-omitted">
           <td colSpan={columns.length + 1}>
             {all.error ? (
-              <ErrorAlert error={all.error} onRetry={() => void all.refetch()} />
+              <QueryError query={all} />
             ) : !loadsAll ? (
               <button type="button" onClick={onLoadAll}>
                 Show {omitted} more

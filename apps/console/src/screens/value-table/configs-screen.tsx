@@ -20,11 +20,10 @@ import { describeIncomplete } from '../../editing/document/incomplete-input';
 import { useProjectFamily } from '../../ui/project-family';
 import { Empty } from '../../ui/empty';
 import { byStage, EnvironmentBadge } from '../../ui/environment';
-import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
 import { ButtonLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
-import { QueryView } from '../../ui/query-view';
+import { QueryView, QueryError } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { UserText } from '../../ui/user-text';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
@@ -39,6 +38,7 @@ import { MarkLegend } from './value-marks';
 import { ValueTable } from './value-table';
 import './value-table.css';
 import './value-cells.css';
+import { usePermission } from '../../api/use-permission';
 
 const TableDialogs = lazy(async () => ({ default: (await import('./table-dialogs')).TableDialogs }));
 
@@ -60,9 +60,8 @@ function ProjectConfigs({ projectId }: { projectId: string }) {
   const [dialog, setDialog] = useState<TableDialog>();
   const hasDrafts = useDrafts(...(columns.data ?? []).map(({ id }) => id)).length > 0;
   const baseId = family && (family.current.parentId ?? family.current.id);
-  const { data: baseAccess } = useQuery({ ...projectPermissionsQuery(baseId ?? ''), enabled: !!family?.parent });
   const canPromote = usePromotionTargets(family).length > 0;
-  const canAddEnvironment = baseAccess?.permissions.includes('project.update') === true;
+  const canAddEnvironment = usePermission(family?.parent?.id, 'project.update');
   const isPhone = useIsPhone();
   const hasNewColumn = columns.data?.some(({ id }) => !family?.accessible.some((project) => project.id === id));
   // The dialogs work with the family, which must learn of environments and roles that others have added.
@@ -215,13 +214,7 @@ function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'pr
           </Button>
         </div>
       )}
-      {firstPage && list.error && (
-        <ErrorAlert
-          title="This table may be outdated or incomplete"
-          error={list.error}
-          onRetry={() => void list.refetch()}
-        />
-      )}
+      {firstPage && <QueryError title="This table may be outdated or incomplete" query={list} />}
       <QueryView query={{ data: firstPage, error: list.error, refetch: list.refetch }} height={240}>
         {(page) =>
           rows.length === 0 ? (

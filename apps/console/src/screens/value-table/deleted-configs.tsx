@@ -4,10 +4,9 @@ import { deletedConfigsQuery } from '../../api/deletion';
 import { Dialog } from '../../ui/dialog';
 import type { ProjectFamily } from '../../ui/project-family';
 import { EnvironmentBadge } from '../../ui/environment';
-import { QueryView } from '../../ui/query-view';
 import { ClampedText } from '../../ui/clamped-text';
 import { TextLink } from '../../ui/links';
-import { LoadMore } from '../../ui/load-more';
+import { PagedView } from '../../ui/load-more';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { Table } from '../../ui/table';
@@ -34,7 +33,7 @@ function DeletedConfigs({ projectId }: { projectId: string }) {
   const list = useInfiniteQuery(deletedConfigsQuery(projectId));
   return (
     <Stack gap="xs">
-      <QueryView query={list} height={80}>
+      <PagedView query={list} height={80}>
         {(items) =>
           items.length === 0 ? (
             <p className="aside">No deleted configs.</p>
@@ -58,8 +57,7 @@ function DeletedConfigs({ projectId }: { projectId: string }) {
             </Table>
           )
         }
-      </QueryView>
-      <LoadMore {...list} />
+      </PagedView>
     </Stack>
   );
 }

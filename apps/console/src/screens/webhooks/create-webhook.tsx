@@ -38,13 +38,7 @@ export function CreateWebhook({ projectId, onClose }: { projectId: string; onClo
     },
   );
   return (
-    <Dialog
-      size="lg"
-      onClose={onClose}
-      title="Add webhook"
-
-      showsCredential={Boolean(create.data)}
-    >
+    <Dialog size="lg" onClose={onClose} title="Add webhook" showsCredential={Boolean(create.data)}>
       {create.data ? (
         <SecretReveal secret={create.data.secret} onDone={onClose} />
       ) : (

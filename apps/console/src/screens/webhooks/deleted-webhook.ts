@@ -1,7 +1,6 @@
 import { webhookLabel } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { retryWrite } from '../../api/retry-write';
 import type { Restorable } from '../../shell/restore-deleted';
 
 /** Describes how to restore a deleted webhook. */
@@ -13,12 +12,10 @@ export const toRestorableWebhook = ({
 }: Pick<ApiSchemas['WebhookDto'], 'id' | 'projectId' | 'url' | 'format'>): Restorable => ({
   id,
   name: webhookLabel({ url, format }),
-  restore: () =>
-    retryWrite((header) =>
-      dataOf(
-        api.POST('/v1/projects/{projectId}/webhooks/{webhookId}/restore', {
-          params: { path: { projectId, webhookId: id }, header },
-        }),
-      ),
+  restore: (header) =>
+    dataOf(
+      api.POST('/v1/projects/{projectId}/webhooks/{webhookId}/restore', {
+        params: { path: { projectId, webhookId: id }, header },
+      }),
     ),
 });

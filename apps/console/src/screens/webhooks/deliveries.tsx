@@ -7,7 +7,7 @@ import { deliveriesQuery, deliveryQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
-import { LoadMore } from '../../ui/load-more';
+import { PagedView } from '../../ui/load-more';
 import { ClockTime, RelativeTime } from '../../ui/relative-time';
 import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
@@ -30,24 +30,21 @@ export const describeQueued = (subject: string, isOnHold: boolean): string =>
 export function Deliveries(props: DeliveriesProps) {
   const list = useInfiniteQuery(deliveriesQuery(props.projectId, props.webhookId));
   return (
-    <>
-      <QueryView query={list}>
-        {(items) =>
-          items.length === 0 ? (
-            <Empty icon="webhooks" title="No deliveries yet">
-              Send a test event, or change a config.
-            </Empty>
-          ) : (
-            <Table columns={['Event', 'Status', 'Response', 'Last attempt']} hasActions>
-              {items.map((item) => (
-                <Row key={item.id} {...props} item={item} />
-              ))}
-            </Table>
-          )
-        }
-      </QueryView>
-      <LoadMore {...list} />
-    </>
+    <PagedView query={list}>
+      {(items) =>
+        items.length === 0 ? (
+          <Empty icon="webhooks" title="No deliveries yet">
+            Send a test event, or change a config.
+          </Empty>
+        ) : (
+          <Table columns={['Event', 'Status', 'Response', 'Last attempt']} hasActions>
+            {items.map((item) => (
+              <Row key={item.id} {...props} item={item} />
+            ))}
+          </Table>
+        )
+      }
+    </PagedView>
   );
 }
 

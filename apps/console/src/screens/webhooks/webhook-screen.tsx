@@ -10,14 +10,13 @@ import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { webhookQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
-import { restoreDeleted } from '../../shell/restore-deleted';
+import { notifyDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { QueryView } from '../../ui/query-view';
 import { ClampedText } from '../../ui/clamped-text';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { Empty } from '../../ui/empty';
-import { TextLink } from '../../ui/links';
-import { notifySuccess } from '../../ui/notices';
+import { TextLink, BackLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
 import { ClockTime, RelativeTime } from '../../ui/relative-time';
 import { SecretReveal } from './create-webhook';
@@ -27,6 +26,7 @@ import { describeTriggers } from './event-labels';
 import { WebhookState } from './webhook-state';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';
+import { OpenButton } from '../../ui/dialog-buttons';
 
 type RotatedWebhook = ApiSchemas['RotatedWebhookSecretDto'];
 
@@ -65,18 +65,13 @@ function WebhookDetails({ current, onRotated }: WebhookProps) {
   const { id: webhookId, description, events, enabled, failingSince, includeEnvironments } = current;
   const { projectId, retryAfter, previousSecretUntil } = current;
   const url = webhookLabel(current);
-  const [isEditing, editDialog] = useDisclosure();
   const [isDeleting, deleteDialog] = useDisclosure();
   const { setEnabled, sendTestEvent, rotateSecret, remove } = useWebhookActions({ current, onRotated });
   return (
     <Screen
       title={url}
       isUserText
-      back={
-        <TextLink to="/projects/$projectId/webhooks" params={{ projectId }} inherit>
-          Webhooks
-        </TextLink>
-      }
+      back={<BackLink to="/projects/$projectId/webhooks" params={{ projectId }} label="Webhooks" />}
       subtitle={
         <>
           {description && (
@@ -102,9 +97,7 @@ function WebhookDetails({ current, onRotated }: WebhookProps) {
           <Button variant="default" onClick={() => setEnabled.mutate(!enabled)} loading={setEnabled.isPending}>
             {enabled ? 'Pause' : 'Enable'}
           </Button>
-          <Button variant="default" onClick={editDialog.open}>
-            Edit
-          </Button>
+          <OpenButton label="Edit">{(onClose) => <EditWebhook webhook={current} onClose={onClose} />}</OpenButton>
           <ConfirmButton
             size="sm"
             label="Rotate secret"
@@ -146,7 +139,6 @@ function WebhookDetails({ current, onRotated }: WebhookProps) {
           </p>
         </DeletionDialog>
       )}
-      {isEditing && <EditWebhook webhook={current} onClose={editDialog.close} />}
     </Screen>
   );
 }
@@ -171,10 +163,7 @@ function useWebhookActions({ current, onRotated }: WebhookProps) {
   const remove = useChange((_input: undefined, header) => dataOf(api.DELETE(route, { params: { path, header } })), {
     onDone: () => {
       void navigate({ to: '/projects/$projectId/webhooks', params: { projectId } });
-      notifySuccess('Webhook deleted.', {
-        label: 'Undo delete',
-        run: () => void restoreDeleted(toRestorableWebhook(current)),
-      });
+      notifyDeleted('Webhook deleted.', toRestorableWebhook(current));
     },
   });
   return { setEnabled, sendTestEvent, rotateSecret, remove };

@@ -13,7 +13,7 @@ import { Icon } from '../../ui/icons';
 import { TextLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
-import { UserText } from '../../ui/user-text';
+import { UserText, UserNote } from '../../ui/user-text';
 import { CreateWebhook } from './create-webhook';
 import { toRestorableWebhook } from './deleted-webhook';
 import { describeTriggers } from './event-labels';
@@ -53,11 +53,7 @@ export function WebhooksScreen() {
                     >
                       <UserText isCode>{webhookLabel(webhook)}</UserText>
                     </TextLink>
-                    {webhook.description && (
-                      <div className="aside">
-                        <UserText>{webhook.description}</UserText>
-                      </div>
-                    )}
+                    {webhook.description && <UserNote text={webhook.description} />}
                   </td>
                   <td>
                     <ClampedText text={describeTriggers(webhook.events)} />

@@ -7,17 +7,17 @@ interface Advice {
   readonly nextStep: string;
 }
 
-const adviceByCode: Readonly<Record<string, (provider: string) => Advice>> = {
-  'provider-away': (provider) => ({
-    title: `${provider} is not responding`,
-    nextStep: 'Try again in a few minutes. In the meantime, administrators can sign in with their password.',
-  }),
-};
-
-const defaultAdvice = (provider: string): Advice => ({
-  title: 'Sign-in failed',
-  nextStep: `Try signing in with ${provider} again. If that does not help, send the reason to your Config Guardian administrator.`,
-});
+function adviceOn(code: string, provider: string): Advice {
+  if (code === 'provider-away')
+    return {
+      title: `${provider} is not responding`,
+      nextStep: 'Try again in a few minutes. In the meantime, administrators can sign in with their password.',
+    };
+  return {
+    title: 'Sign-in failed',
+    nextStep: `Try signing in with ${provider} again. If that does not help, send the reason to your Config Guardian administrator.`,
+  };
+}
 
 interface SsoErrorProps {
   readonly failure: Extract<SsoResult, { status: 'refused' }>;
@@ -29,8 +29,7 @@ interface SsoErrorProps {
  * quotation and never as advice.
  */
 export function SsoError({ failure: { code, reason }, provider }: SsoErrorProps) {
-  const { title, nextStep } =
-    (Object.hasOwn(adviceByCode, code) ? adviceByCode[code] : undefined)?.(provider) ?? defaultAdvice(provider);
+  const { title, nextStep } = adviceOn(code, provider);
   return (
     <Alert color="orange" title={title} role="alert">
       <Stack gap="xs">

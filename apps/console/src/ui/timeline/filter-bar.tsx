@@ -12,8 +12,8 @@ interface FilterBarProps {
   readonly search: TimeSearch;
   /** Receives the parameters that change. Undefined removes one. */
   readonly onChange: (changes: TimeSearch) => void;
-  /** A filter that stays visible on a phone, where the others are collapsed. */
-  readonly pinned?: ReactNode;
+  /** The production filter, if there is one. It stays visible on a phone, where the others are collapsed. */
+  readonly production: { readonly isOn: boolean; readonly title?: string; readonly toggle: () => void } | false;
   readonly isInitiallyOpen: boolean;
   readonly children: ReactNode;
 }
@@ -21,13 +21,19 @@ interface FilterBarProps {
 const unset = (names: readonly string[]) => Object.fromEntries(names.map((name) => [name, undefined]));
 
 /** The time range and the other filters above a timeline. */
-export function FilterBar({ label, search, onChange, pinned, isInitiallyOpen, children }: FilterBarProps) {
+export function FilterBar({ label, search, onChange, production, isInitiallyOpen, children }: FilterBarProps) {
   const [isOpen, panel] = useDisclosure(isInitiallyOpen);
   return (
     <div className="filter-bar" role="search" aria-label={label}>
       <TimeFilter search={search} onChange={(range) => onChange({ ...unset(timeParams), ...range })} />
       <div className="filter-row">
-        {pinned}
+        {production && (
+          <div className="filter-toggles">
+            <button type="button" aria-pressed={production.isOn} title={production.title} onClick={production.toggle}>
+              Any production
+            </button>
+          </div>
+        )}
         <Button variant="default" hiddenFrom="sm" aria-expanded={isOpen} onClick={panel.toggle}>
           More filters
         </Button>

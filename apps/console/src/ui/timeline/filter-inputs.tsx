@@ -1,6 +1,5 @@
 import { Select, TextInput } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import type { HTMLInputTypeAttribute } from 'react';
 import { useEffect, useId, useState } from 'react';
 import { configsQuery, projectQuery, projectsQuery } from '../../api/queries';
 import { configSearchQuery } from '../../api/search';
@@ -30,7 +29,6 @@ export function ConfigFilter({ projectId, ...props }: FilterInputProps & { reado
       suggestions={suggestions}
       label="Config"
       placeholder="Config key"
-      type="text"
     />
   );
 }
@@ -48,7 +46,6 @@ export function useSyncedText(value: string) {
 interface SuggestInputProps extends FilterInputProps {
   readonly label: string;
   readonly placeholder: string;
-  readonly type: HTMLInputTypeAttribute;
   readonly text: string;
   readonly setText: (text: string) => void;
   readonly suggestions: readonly string[];

@@ -1,7 +1,7 @@
-import { type JsonValue, formatCount, jsonText } from '@config-guardian/values';
+import { type JsonValue, formatCount, jsonText, isApprovalError } from '@config-guardian/values';
 import { errorMessage, isDirectWriteError } from '../../../api/policy-errors';
 import { type ChangeOptions, opensChangeRequest } from '../../change-requests/change-options';
-import { type ChangesetItem, isApprovalError } from '../../change-requests/open-request';
+import type { ChangesetItem } from '../../change-requests/open-request';
 import { abortCommand, CommandError, errorLinesOf, nothingChanged } from '../../../terminal/command-error';
 import type { Output } from '../../shared/output';
 import type { Project } from '../../../api/find-project';

@@ -1,6 +1,6 @@
-import type { ReactNode } from 'react';
 import type { RolloutSummary } from '../../../api/rollouts';
 import { InlineLink } from '../../../ui/links';
+import { UserText } from '../../../ui/user-text';
 
 export type RolloutRef = Pick<RolloutSummary, 'projectId' | 'requestId' | 'owner'>;
 
@@ -11,8 +11,10 @@ export const toRollout = ({ projectId, requestId, owner }: RolloutRef) =>
     params: { projectId, requestId },
   }) as const;
 
-export const RolloutLink = ({ rollout, children }: { readonly rollout: RolloutRef; readonly children: ReactNode }) => (
-  <InlineLink {...toRollout(rollout)}>{children}</InlineLink>
+export const RolloutLink = ({ rollout, label }: { readonly rollout: RolloutRef; readonly label: string }) => (
+  <InlineLink {...toRollout(rollout)}>
+    <UserText>{label}</UserText>
+  </InlineLink>
 );
 
 export function describeProgress({ state, stage, stages }: RolloutSummary): string {

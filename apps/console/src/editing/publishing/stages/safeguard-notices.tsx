@@ -1,4 +1,5 @@
 // Explains the rejections that come from safeguards and rollouts, and offers the remedy for each.
+import { isPolicyError, isApprovalError } from '@config-guardian/values';
 import { Alert, Checkbox } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -12,17 +13,16 @@ import { describeProgress, RolloutLink } from './rollout-link';
 import { formatStages, planErrorsOf } from './rollout-plan';
 import { TextList } from '../../../ui/text-list';
 
-const keywords = ['stages-required', 'rollout-running', 'suspicious-change'] as const;
-type Keyword = (typeof keywords)[number];
+type Keyword = 'stages-required' | 'rollout-running' | 'suspicious-change' | 'no-participants';
 
-export const isSafeguardError = ({ keyword }: Pick<InputError, 'keyword'>): boolean =>
-  keywords.includes(keyword as Keyword);
+/** A missing approval has no notice, because the publish form then asks for one. */
+const hasNotice = (error: InputError): boolean => isPolicyError(error) && !isApprovalError(error);
 
 export const errorsOf = (error: unknown): readonly InputError[] =>
   error instanceof Problem ? (error.document?.errors ?? []) : [];
 
 /** The server's advice is for users of the API and `cg`, so the console shows only the causes. */
-export const causesOf = (errors: readonly InputError[], keyword: Keyword | 'no-participants'): readonly string[] => [
+export const causesOf = (errors: readonly InputError[], keyword: Keyword): readonly string[] => [
   ...new Set(errors.filter((error) => error.keyword === keyword).map(({ cause, message }) => cause ?? message)),
 ];
 
@@ -38,7 +38,7 @@ export function useSafeguardErrors(failure: unknown, previewErrors: readonly Inp
     errors: [],
   });
   const [confirmedText, setConfirmedText] = useState('');
-  const reported = errorsOf(failure).filter(isSafeguardError);
+  const reported = errorsOf(failure).filter(hasNotice);
   if (reported.length > 0 && failure !== known.failure) {
     const others = known.errors.filter(({ keyword }) => !reported.some((error) => error.keyword === keyword));
     setKnown({ failure, errors: [...others, ...reported] });
@@ -59,7 +59,7 @@ export function useSafeguardErrors(failure: unknown, previewErrors: readonly Inp
 
 /** Whether the notices of this file, or the fields of stages and checks, already show all of the error. */
 export const isExplained = (error: unknown): boolean =>
-  planErrorsOf(error).size > 0 || (errorsOf(error).length > 0 && errorsOf(error).every(isSafeguardError));
+  planErrorsOf(error).size > 0 || (errorsOf(error).length > 0 && errorsOf(error).every(hasNotice));
 
 /** Asks for the confirmation that the size guard requires, and names the rollouts that block the change. */
 export function SafeguardNotices({ state }: { readonly state: ReturnType<typeof useSafeguardErrors> }) {
@@ -92,10 +92,8 @@ export function RolloutConflict({ rolloutIds }: { readonly rolloutIds: readonly 
       <ul className="changes">
         {rollouts?.map((rollout) => (
           <li key={rollout.requestId}>
-            <RolloutLink rollout={rollout}>
-              <UserText>{rollout.title}</UserText>
-            </RolloutLink>{' '}
-            is changing <UserText isCode>{rollout.keys.join(', ')}</UserText> ({describeProgress(rollout)}).
+            <RolloutLink rollout={rollout} label={rollout.title} /> is changing{' '}
+            <UserText isCode>{rollout.keys.join(', ')}</UserText> ({describeProgress(rollout)}).
           </li>
         ))}
       </ul>
@@ -128,7 +126,7 @@ export function StagesRequired({ projectId, isRejected }: StagesRequiredProps) {
 /** An `ErrorAlert` for the actions on a change request, which cannot change its content or stages. */
 export function WriteErrorAlert({ error, title }: { readonly error: unknown; readonly title?: string }) {
   const errors = errorsOf(error);
-  if (errors.length === 0 || !errors.every(isSafeguardError)) return <ErrorAlert error={error} title={title} />;
+  if (errors.length === 0 || !errors.every(hasNotice)) return <ErrorAlert error={error} title={title} />;
   return <BlockedRequest errors={errors} />;
 }
 

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { JsonText } from '@config-guardian/values';
+import { JsonText, isSafeguardError } from '@config-guardian/values';
 import { setImmediate } from 'node:timers/promises';
 import type { Warning } from '@config-guardian/values';
 import { diffContents } from '../../../content/configs/diff/text-diff';
@@ -338,9 +338,6 @@ async function toContentFields({ before, after, contentRemoved }: Comparison, bu
   // The mark flags `$template` fields that are plain data rather than templates.
   return { content, ...(after.patch && { patch }), ...plainDataMarkOf(after, before), changes };
 }
-
-const isSafeguardError = ({ keyword }: InputError): boolean =>
-  keyword === 'stages-required' || keyword === 'suspicious-change';
 
 /** Returns whether the error stops a direct write, but not this change request. */
 function isExempt(
