@@ -70,7 +70,7 @@ function AffectedRequestsWarning({ dryRun: { previews, warnings } }: { dryRun: D
     .filter(({ id }) => !warnings.some(({ requestId }) => requestId === id));
   if (affected.length === 0) return null;
   return (
-    <Alert color="orange" icon={<Icon name="alert" />} role="status" title="This affects pending change requests">
+    <Alert color="orange" icon={<Icon name="alert" />} role="status" title="This affects other change requests">
       <ul className="changes">
         {affected
           .slice(0, maxListed)

@@ -28,7 +28,9 @@ function RequestStatusText({ request }: { request: ChangeRequestDetail }) {
     : formatCount(missingApprovals, 'approval');
   return (
     <>
-      {missingApprovals > 0 ? `Your change request is waiting for ${awaited}` : 'Your change request is pending'}
+      {missingApprovals > 0
+        ? `Your change request is waiting for ${awaited}`
+        : 'Your change request is not published yet'}
       {publishAt !== null && (
         <>
           {missingApprovals > 0 ? ' and is scheduled for ' : ' until '}

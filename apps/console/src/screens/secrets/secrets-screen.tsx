@@ -211,7 +211,7 @@ function SecretRow({ secret, missingIn, canEdit, onRotate }: SecretRowProps) {
                 message={
                   <Stack gap="xs">
                     <PublishTarget projectId={projectId} />
-                    No published config references it, but a pending change request may need it. Its value cannot be
+                    No published config references it, but an open change request may need it. Its value cannot be
                     recovered.
                     <ChangedElsewhere pin={pin}>
                       <LatestVersion {...secret} />
