@@ -16,9 +16,16 @@ const defaultGenerators = {
 };
 const generators = {
   ...defaultGenerators,
-  // These run only when named: they need Go, take minutes, or append to a file that is frozen at release.
+  // These run only when named: they need Go, take minutes, or change a file that guards released behavior.
   helm: () => runNode(['scripts/render-chart.mjs']),
   sessions: () => runNode(['scripts/test.mjs', 'test/slow/node/guides.slow-spec.ts'], { UPDATE_SESSIONS: 'true' }),
+  frozen: () =>
+    runNode([
+      '-r',
+      './test/sim/register.cjs',
+      '-e',
+      "require('./test/golden/frozen/fingerprints.ts').writeFingerprints()",
+    ]),
   async golden() {
     await build('dist/tools', toolFolders);
     runNode(['dist/tools/test/golden/write-golden.js']);
@@ -31,5 +38,6 @@ if (unknown !== undefined) {
   console.error(`Unknown generator "${unknown}". Choose from: ${Object.keys(generators).join(', ')}.`);
   process.exit(2);
 }
-await buildAll();
+// The fingerprints come from the sources.
+if (names.some((name) => name !== 'frozen')) await buildAll();
 for (const name of names) await generators[name]();

@@ -9,7 +9,7 @@ import type { Step } from './replay-log';
 import { LoggingMachine, record } from './replay-log';
 import { StepSelector } from './select-steps';
 
-/** The mutation tests use seeds far above these. */
+/** The mutation tests use seeds from one million. */
 const seedCount = 300;
 
 function handWrittenLog(): readonly Step[] {

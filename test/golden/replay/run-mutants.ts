@@ -14,9 +14,10 @@ import { generateLogs } from './random-logs';
 import { record } from './replay-log';
 import { limitToVersion } from './vary-log';
 
-const [seed = '1', count = '100', folder] = process.argv.slice(2);
+// The recording was tuned on seed 1.
+const [seed = '2', count = '100', folder] = process.argv.slice(2);
 const seedCount = 300;
-/** Random logs always find a few cases that no finite recording has. The fingerprints detect those mutants. */
+/** New random logs find a few cases that the recording lacks. The fingerprints detect those mutants. */
 const minDetectedShare = 0.95;
 /** A mutant that runs this often in one log is in an endless loop. */
 const maxEvaluations = 20_000_000;
