@@ -28,9 +28,7 @@ function RequestStatusText({ request }: { request: ChangeRequestDetail }) {
     : formatCount(missingApprovals, 'approval');
   return (
     <>
-      {missingApprovals > 0
-        ? `Your change request is waiting for ${awaited}`
-        : 'Your change request is not published yet'}
+      {missingApprovals > 0 ? `Your change request is waiting for ${awaited}` : 'Your change request is waiting'}
       {publishAt !== null && (
         <>
           {missingApprovals > 0 ? ' and is scheduled for ' : ' until '}
