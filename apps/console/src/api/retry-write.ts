@@ -14,6 +14,12 @@ const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(
 
 export type IdempotencyHeader = Readonly<Record<'Idempotency-Key', string>>;
 
+/** Makes the server reject the write if the record has changed since it was loaded. */
+export const ifUnchanged = (header: IdempotencyHeader, { modIndex }: { readonly modIndex: number }) => ({
+  ...header,
+  'If-Match': `"${modIndex}"`,
+});
+
 /** The codes of the risks that the user has accepted. Every route that checks for risks takes this query. */
 export interface AcceptQuery {
   readonly accept?: string;

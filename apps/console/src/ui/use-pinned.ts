@@ -3,6 +3,7 @@ import { replaceEqualDeep } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useAction } from '../api/actions';
 import { queryClient } from '../api/queries';
+import { notifyError } from './notices';
 
 // Any query's data can change under an open form. A form therefore pins what the user has started from, shows
 // `ChangedElsewhere`, and does not submit while `isOutdated` is set.
@@ -86,18 +87,21 @@ export function usePinnedFields<Values extends object>(current: Values): PinnedF
 }
 
 /**
- * Refetches a form's record, and then submits unless the form is outdated. The server cannot check a record without a
- * version, and the last poll can be seconds old.
+ * Refetches a form's record, and then submits unless the form is outdated. The last poll can be seconds old, and a
+ * change of another field since then is no conflict.
  */
 export function useSubmitIfCurrent({ isOutdated }: Pin, queryKey: QueryKey, submit: () => void) {
-  const check = useAction({ mutationFn: () => queryClient.refetchQueries({ queryKey, type: 'active' }) });
+  const check = useAction({
+    mutationFn: () => queryClient.refetchQueries({ queryKey, type: 'active' }, { throwOnError: true }),
+    onError: notifyError,
+  });
   useEffect(() => {
     if (!check.isSuccess) return;
     check.reset();
     if (!isOutdated) submit();
     // oxlint-disable-next-line react/exhaustive-deps -- The refetch triggers the submit, not a new callback.
   }, [check.isSuccess]);
-  return { submit: () => check.mutate(), isChecking: !check.isIdle };
+  return { submit: () => check.mutate(), isChecking: check.isPending || check.isSuccess };
 }
 
 /** Limits a body to the fields that the user has edited, for a form that converts its values before it sends them. */

@@ -3,7 +3,7 @@ import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { joinSentences, messageOf } from '../../api/problem';
 import { allMembersQuery, queryClient } from '../../api/queries';
-import { retryWrite } from '../../api/retry-write';
+import { ifUnchanged, retryWrite } from '../../api/retry-write';
 import type { Project } from '../../ui/project-family';
 import { environmentNameOf } from '../../ui/environment';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
@@ -46,32 +46,40 @@ export const groupRolesQuery = (projectId: string) =>
       dataOf(api.GET('/v1/projects/{projectId}/group-roles', { params: { path: { projectId } }, signal })),
   });
 
-async function fetchRole({ kind, name, userId, teamId }: Member, projectId: string): Promise<Role | undefined> {
+interface Grant {
+  readonly role: Role;
+  readonly modIndex: number;
+}
+
+async function fetchGrant({ kind, name, userId, teamId }: Member, projectId: string): Promise<Grant | undefined> {
   if (kind === 'user') {
     const users = await queryClient.fetchQuery({ ...allMembersQuery(projectId), staleTime: 0 });
-    return users.find((grant) => grant.userId === userId)?.role;
+    return users.find((grant) => grant.userId === userId);
   }
   if (kind === 'team') {
     const teams = await queryClient.fetchQuery({ ...teamRolesQuery(projectId), staleTime: 0 });
-    return teams.find((grant) => grant.teamId === teamId)?.role;
+    return teams.find((grant) => grant.teamId === teamId);
   }
   const groups = await queryClient.fetchQuery({ ...groupRolesQuery(projectId), staleTime: 0 });
-  return groups.items.find(({ group }) => group === name)?.role;
+  return groups.items.find(({ group }) => group === name);
 }
 
-/** A role has no version, so this compares it with the one that the user saw. The server rejects a second grant itself. */
-async function requireUnchanged(member: Member, { project, from }: RoleChange): Promise<void> {
-  if (from === undefined) return;
-  const role = await fetchRole(member, project.id);
-  if (role !== from)
-    throw new Error(`The role was ${role ? `changed to ${role}` : 'removed'} elsewhere in the meantime.`);
+/** Returns the grant to replace, if it still has the role that the user saw. The server rejects a second grant itself. */
+async function requireUnchanged(member: Member, { project, from }: RoleChange): Promise<Grant | undefined> {
+  if (from === undefined) return undefined;
+  const grant = await fetchGrant(member, project.id);
+  if (grant?.role !== from)
+    throw new Error(`The role was ${grant ? `changed to ${grant.role}` : 'removed'} elsewhere in the meantime.`);
+  return grant;
 }
 
 const sendChange = (
   { kind, name, userId = '', teamId = '' }: Member,
   { project: { id: projectId }, from, to: role }: RoleChange,
+  replaced: Grant | undefined,
 ) =>
-  retryWrite<unknown>((header) => {
+  retryWrite<unknown>((idempotencyHeader) => {
+    const header = replaced ? ifUnchanged(idempotencyHeader, replaced) : idempotencyHeader;
     const params = { path: { projectId, userId }, header };
     if (kind === 'user') {
       if (!role) return dataOf(api.DELETE('/v1/projects/{projectId}/roles/{userId}', { params }));
@@ -104,7 +112,7 @@ export async function applyChanges(member: Member, changes: readonly RoleChange[
   const failed: Outcome['failed'][number][] = [];
   for (const change of changes)
     await requireUnchanged(member, change)
-      .then(() => sendChange(member, change))
+      .then((replaced) => sendChange(member, change, replaced))
       .then(
         () => applied.push(change),
         (error: unknown) => failed.push({ project: change.project, error }),

@@ -2,6 +2,7 @@ import { Group, Stack, Textarea, TextInput } from '@mantine/core';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { projectQuery, queryClient } from '../../api/queries';
+import { ifUnchanged } from '../../api/retry-write';
 import { useChange } from '../../ui/use-change';
 import type { Project } from '../../ui/project-family';
 import { ChangeButton } from '../../ui/change-button';
@@ -22,7 +23,12 @@ export function ProjectForm({ project, onSaved }: { project: Project; onSaved?: 
   const form = usePinnedFields<Edits>({ name: project.name, description: project.description });
   const save = useChange(
     (body: Edits, header) =>
-      dataOf(api.PATCH('/v1/projects/{projectId}', { params: { path: { projectId: project.id }, header }, body })),
+      dataOf(
+        api.PATCH('/v1/projects/{projectId}', {
+          params: { path: { projectId: project.id }, header: ifUnchanged(header, project) },
+          body,
+        }),
+      ),
     {
       successMessage: ({ name }) => `Saved ${name}.`,
       onDone: (saved) => {

@@ -7,6 +7,7 @@ import { useState } from 'react';
 import { type ApiSchemas, api, dataOf } from '../../api/client';
 import { deletedUsersQuery } from '../../api/deletion';
 import { currentUserQuery, usersQuery } from '../../api/queries';
+import { ifUnchanged } from '../../api/retry-write';
 import { useChange } from '../../ui/use-change';
 import { DeletedList } from '../../shell/deleted-list';
 import { DeletionDialog } from '../../shell/deletion-dialog';
@@ -217,7 +218,9 @@ function EditUser({ user, onClose }: EditUserProps) {
   };
   const updateUser = useChange(
     (_input: undefined, header) =>
-      dataOf(api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body })),
+      dataOf(
+        api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header: ifUnchanged(header, user) }, body }),
+      ),
     { successMessage: () => `Updated ${email}.`, onDone: onClose, showsErrorsInline: true },
   );
   const { submit, isChecking } = useSubmitIfCurrent(form, ['users'], () => updateUser.mutate(undefined));

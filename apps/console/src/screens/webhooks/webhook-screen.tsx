@@ -9,6 +9,7 @@ import { Dialog } from '../../ui/dialog';
 import { api, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { webhookQuery } from '../../api/queries';
+import { ifUnchanged } from '../../api/retry-write';
 import { useChange } from '../../ui/use-change';
 import { notifyDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
@@ -181,7 +182,7 @@ function EditWebhook({ webhook, onClose }: EditWebhookProps) {
     ({ description, ...edits }: Partial<WebhookInput>, header) =>
       dataOf(
         api.PATCH('/v1/projects/{projectId}/webhooks/{webhookId}', {
-          params: { path: { projectId, webhookId }, header },
+          params: { path: { projectId, webhookId }, header: ifUnchanged(header, webhook) },
           body: { ...edits, description: description === '' ? null : description },
         }),
       ),
