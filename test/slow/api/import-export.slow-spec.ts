@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import type { Response, Test } from 'supertest';
+import { aConfigWithEveryNotation } from '../../support/content/every-notation';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
 import type { Session, TestProject, World } from '../../support/node/world';
@@ -37,7 +38,7 @@ const maskProjectName = (text: string, { name }: TestProject): string => text.re
 describe('export and import', () => {
   it.each<Format>(['json', 'yaml'])('round-trips through an empty project as %s', async (format) => {
     const [full, empty] = [await world.aProject(), await world.aProject()];
-    for (const key of ['b', 'a', 'Z']) await world.aConfigWithEveryNotation(full, key);
+    for (const key of ['b', 'a', 'Z']) await aConfigWithEveryNotation(world, full, key);
     const text = await exportFile(full, `?format=${format}`);
     expect(await exportFile(full, `?format=${format}`)).toBe(text);
     const { body } = await importFile(empty, text).expect(200);

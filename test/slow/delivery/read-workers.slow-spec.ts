@@ -2,6 +2,7 @@ import { renameSync } from 'node:fs';
 import { request } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
+import { aConfigWithEveryNotation } from '../../support/content/every-notation';
 import { expectDownloads } from '../../support/node/downloads';
 import { eventually } from '../../support/common/eventually';
 import { allowedOrigin, pathAssertions, fastReadCases } from '../../support/delivery/fast-read-cases';
@@ -75,7 +76,7 @@ describe('a read served by a worker', () => {
   });
 
   it('returns every value exactly as it was written', async () => {
-    const { key, canonical: expectedText } = await fixture.world().aConfigWithEveryNotation(fixture.project());
+    const { key, canonical: expectedText } = await aConfigWithEveryNotation(fixture.world(), fixture.project());
     const allConfigsUrl = fixture.url.replace(/\/app$/, '');
     const from = await fixture.servedCount();
     await eventually('a worker has served a read', async () => {

@@ -1,7 +1,6 @@
 import request from 'supertest';
 import { acceptingRisks } from '../http/accepted-risks';
 import { eventually } from '../common/eventually';
-import { manyJsonTexts } from '../common/json-texts';
 import { checkResponse } from '../http/openapi-responses';
 
 /** The administrator that a node creates on first start. */
@@ -105,24 +104,6 @@ export class RemoteWorld {
     content: unknown = { port: 8080 },
   ): Promise<{ key: string; version: number; modIndex: number }> {
     return this.#create(`/v1/projects/${project.id}/configs`, { key, schemaId: schema.id, content }, acceptingRisks);
-  }
-
-  /**
-   * Creates a config with many values that cover every JSON notation. `canonical` is the text that every response must
-   * contain.
-   */
-  async aConfigWithEveryNotation(
-    { id }: Pick<TestProject, 'id'>,
-    key = unique('config'),
-  ): Promise<{ key: string; canonical: string }> {
-    const { sent, canonical } = await manyJsonTexts(50);
-    const schema = await this.aSchema(true);
-    await this.asAdmin('post', `/v1/projects/${id}/configs`)
-      .query(acceptingRisks)
-      .type('application/json')
-      .send(`{"key":"${key}","schemaId":"${schema.id}","content":${sent}}`)
-      .expect(201);
-    return { key, canonical };
   }
 
   /** Retries on 503, as clients do: a node that is too busy to validate the content has written nothing. */

@@ -7,6 +7,7 @@ import { SETTINGS } from '../../../../apps/server/src/common/settings/settings';
 import type { Settings } from '../../../../apps/server/src/common/settings/settings';
 import { InstancesService } from '../../../../apps/server/src/delivery/instances/instances.service';
 import { ConsensusService } from '../../../../apps/server/src/storage/consensus/consensus.service';
+import { aConfigWithEveryNotation } from '../../../support/content/every-notation';
 import { EventStream } from '../../../support/delivery/event-stream';
 import { eventually } from '../../../support/common/eventually';
 import { expectProblem } from '../../../support/http/problem';
@@ -52,7 +53,7 @@ describe('a backup', () => {
         .asAdmin('put', path)
         .send({ content: { port: version + 1 }, expectedVersion: version })
         .expect(200);
-    await source.aConfigWithEveryNotation(shop, 'exact');
+    await aConfigWithEveryNotation(source, shop, 'exact');
     limitedKey = await source.anApiKey(shop, 'checkout', [key]);
     await source.aMember({ ...shop, name: 'shop' }, 'viewer');
     const created = source.asAdmin('post', `/v1/projects/${shop.id}/environments`).send({ name: 'live' });

@@ -4,6 +4,7 @@ import { Circuits } from '../../../../apps/server/src/common/resilience/circuits
 import type { MirrorChange } from '../../../../apps/server/src/delivery/mirror/mirror-store';
 import { MirrorReplaced, MirrorStore } from '../../../../apps/server/src/delivery/mirror/mirror-store';
 import { RedisConnections } from '../../../../apps/server/src/storage/redis/redis-connections';
+import { aConfigWithEveryNotation } from '../../../support/content/every-notation';
 import { cases } from '../../../support/runner/cases';
 import { eventually } from '../../../support/common/eventually';
 import { describeUnless } from '../../../support/runner/skip-reasons';
@@ -139,7 +140,7 @@ describeUnless(withoutRedis, "a node's Redis mirror", () => {
   });
 
   it('stores each value exactly as written', async () => {
-    const { key, canonical } = await world.aConfigWithEveryNotation(project);
+    const { key, canonical } = await aConfigWithEveryNotation(world, project);
     await eventually(async () => (await mirrored(key))['version'] === '1');
     expect((await mirrored(key))['content']).toBe(canonical);
   });
