@@ -58,7 +58,7 @@ const shared = {
   // Built packages have the same names as their sources.
   modulePathIgnorePatterns: ['<rootDir>/dist/'],
   moduleNameMapper: {
-    '\\.css$': '<rootDir>/apps/console/test/no-style.cjs',
+    '\\.(css|svg)$': '<rootDir>/apps/console/test/no-style.cjs',
     '^fast-check$': '<rootDir>/test/support/runner/seeded-fast-check.cjs',
     '^@config-guardian/client$': '<rootDir>/libs/client/src/index.ts',
     // Dynamic imports name the compiled file.

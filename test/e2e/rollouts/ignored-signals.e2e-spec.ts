@@ -22,6 +22,17 @@ async function open(fields: object): Promise<{ id: string; hash: string }> {
   return (await suite.world.asAdmin('post', '/v1/requests').send(toBody(fields)).expect(201)).body;
 }
 
+it('names the user whose API token has finished a rollout early', async () => {
+  const { world, rollouts } = suite;
+  const tokens = `/v1/users/${world.admin.userId}/tokens`;
+  const { token } = (await world.asAdmin('post', tokens).send({ name: 'deploy "now"' }).expect(201)).body;
+  await rollouts.connect({ instance: 'only' });
+  const { id } = await open({});
+  expect((await rollouts.start(id)).body).toMatchObject({ state: 'running' });
+  await rollouts.control(id, 'finish', { accessToken: token }).send({}).expect(200);
+  expect((await rollouts.get(id)).events.at(-1)).toMatchObject({ type: 'finished', actorId: world.admin.userId });
+});
+
 describe('the signals that a change request ignores', () => {
   it('reach a rollout that the server starts with required stages, and stay after a restart and the finish', async () => {
     const { rollouts, menu, shop } = suite;

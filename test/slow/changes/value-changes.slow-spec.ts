@@ -433,6 +433,18 @@ it('updating a change request keeps the schema of a re-creation that someone els
   expect(body.items).toMatchObject([{ operation: 'update', schema: { id: anySchema.id } }]);
 });
 
+it('advises to restore a deleted config, because editing the change request cannot help', async () => {
+  const content = { ...initial, title: 'Lunch' };
+  const item = { projectId: shop.id, key: 'menu', operation: 'update', content, expectedVersion: 1 } as const;
+  const { body: wholeContent } = await requests.open(world.admin, [item], { publishAt: inMinutes(1) }).expect(201);
+  const patchId = await menu.open(discount(50), { publishAt: inMinutes(1) });
+  await world.asAdmin('delete', menu.path).expect(204);
+  for (const id of [wholeContent.id, patchId])
+    expect((await requests.decide(id, 'update', world.admin)).body.errors).toMatchObject([
+      { message: 'menu has been deleted since; restore it, or withdraw the change request' },
+    ]);
+});
+
 describe('the list of change requests', () => {
   it('shows a scheduled change that a changed schema rejects', async () => {
     const schema = await world.aSchema({ properties: { discount: { maximum: 100 } } });

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { formatCount } from '@config-guardian/values';
 import type { DeletionPreview } from '../api/deletion';
 import { Dialog } from '../ui/dialog';
+import { ErrorAlert } from '../ui/error-alert';
 import { useConfirmation } from '../ui/use-confirmation';
 import { deletionPreviewQuery } from '../api/deletion';
 import { instancesQuery } from '../api/queries';
@@ -66,7 +67,7 @@ type ConfirmationProps = Omit<DeletionDialogProps, 'path' | 'name'> & { readonly
 function Confirmation({ kind, preview, children, footer, onConfirm, onClose, ...props }: ConfirmationProps) {
   const { name, changeRequests } = preview;
   const [typedName, setTypedName] = useInputState('');
-  const { confirm, isRunning } = useConfirmation(onConfirm, onClose);
+  const { confirm, isRunning, error } = useConfirmation(onConfirm, onClose);
   const targets = targetsOf(kind, preview);
   const requiresName = props.requiresName === true || targets.some(isProduction);
   const isConfirmed = !props.isOutdated && (!requiresName || typedName.trim() === name);
@@ -101,6 +102,7 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose, ...
             onChange={setTypedName}
           />
         )}
+        {error !== undefined && <ErrorAlert error={error} />}
         {footer?.(isConfirmed) ?? (
           <DialogButtons onCancel={onClose} isCancelFocused={!requiresName}>
             <ChangeButton type="submit" color="red" disabled={!isConfirmed} loading={isRunning}>

@@ -112,7 +112,7 @@ const subscribeToCache = (onChange: () => void): (() => void) =>
   queryClient.getQueryCache().subscribe(notifyManager.batchCalls(onChange));
 
 /** Reports a problem with the node and what still works, or that the screen could not be refreshed. */
-function NodeBanner() {
+export function NodeBanner() {
   const state = useSubject(health);
   const isStale = useSyncExternalStore(subscribeToCache, showsStaleData);
   if (state.status === 'healthy' && !isStale) return null;

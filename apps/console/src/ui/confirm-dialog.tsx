@@ -1,6 +1,7 @@
 import { Button, Stack, Text } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { Dialog } from './dialog';
+import { ErrorAlert } from './error-alert';
 import { useConfirmation } from './use-confirmation';
 import { DialogButtons } from './dialog-buttons';
 
@@ -26,11 +27,12 @@ export function ConfirmDialog({
   onConfirm,
   children,
 }: ConfirmDialogProps) {
-  const { confirm, isRunning } = useConfirmation(onConfirm, onClose);
+  const { confirm, isRunning, error } = useConfirmation(onConfirm, onClose, isOpen);
   return (
     <Dialog opened={isOpen} onClose={onClose} title={`${[label, target].filter(Boolean).join(' ')}?`}>
       <Stack>
         <Text component="div">{children}</Text>
+        {error !== undefined && <ErrorAlert error={error} />}
         <DialogButtons onCancel={onClose} isCancelFocused>
           <Button color="red" disabled={!isReady} loading={isRunning} onClick={confirm}>
             {label}

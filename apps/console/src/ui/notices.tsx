@@ -41,13 +41,18 @@ export const notifySuccess = (message: ReactNode, action?: NoticeAction, duratio
 export const notifyInfo = (message: ReactNode, action?: NoticeAction, durationMs = 30_000): void =>
   showNotice({ isError: false, isNeutral: true, message, action, ...(!action && { durationMs }) });
 
-export const notifyError = (error: unknown, action?: NoticeAction): void =>
+const notifiedErrors = new WeakSet<Error>();
+export const wasNotified = (error: unknown): boolean => error instanceof Error && notifiedErrors.has(error);
+
+export function notifyError(error: unknown, action?: NoticeAction): void {
+  if (error instanceof Error) notifiedErrors.add(error);
   showNotice({
     isError: true,
     message: <ServerMessage text={messageOf(error)} />,
     action,
     ...(!action && { durationMs: 12_000 }),
   });
+}
 
 /** Reports a partial result. It stays until it is dismissed, because the user still has something to do. */
 export const notifyWarning = (message: ReactNode, action?: NoticeAction): void =>

@@ -72,5 +72,5 @@ export const useDeleteSecret = ({ projectId, name, version: expectedVersion }: S
       const params = { path: { projectId, name }, query: { expectedVersion }, header };
       return dataOf(api.DELETE('/v1/projects/{projectId}/secrets/{name}', { params }));
     },
-    { successMessage: () => `Deleted secret ${name}.` },
+    { successMessage: () => `Deleted secret ${name}.`, showsErrorsInline: true },
   );

@@ -1,6 +1,6 @@
 import { type ButtonProps, Stack, TextInput } from '@mantine/core';
 import { useInputState, useDisclosure } from '@mantine/hooks';
-import { useState } from 'react';
+import { useReducer, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import { useUndoSecret } from './secrets';
@@ -19,10 +19,13 @@ export function UndoRotationButton({ secret, ...props }: ButtonProps & { secret:
   const pin = usePinned(secret, isConfirming || isEmergency);
   const undo = useUndoSecret(pin.record);
   const [reason, setReason] = useInputState('');
+  const [confirmationKey, closeConfirmation] = useReducer((key: number) => key + 1, 0);
   const onError = (error: Error): void => {
     undo.reset();
-    if (!hasCode(error, 'approval-required')) notifyError(error);
-    else if (canMakeEmergency) emergencyDialog.open();
+    if (!hasCode(error, 'approval-required')) return;
+    closeConfirmation();
+    setIsConfirming(false);
+    if (canMakeEmergency) emergencyDialog.open();
     else notifyError(new Error('The undo window has closed. Rotate to the previous value, and request approval.'));
   };
   const notice = (
@@ -33,6 +36,7 @@ export function UndoRotationButton({ secret, ...props }: ButtonProps & { secret:
   return (
     <>
       <ConfirmButton
+        key={confirmationKey}
         {...props}
         label="Undo"
         target={`the rotation of ${secret.name}`}

@@ -2,6 +2,7 @@ import { Skeleton, Tabs } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
+import { hasCode } from '../../api/problem';
 import { configQuery, revisionQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import { EditSession } from '../../editing/document/edit-session';
@@ -46,6 +47,8 @@ export function EditItem({ item, onEdited }: EditItemProps) {
     setEditSession(new EditSession(undefined, baseVersion, { text: pretty(content.text), writtenPaths }));
   }
   const loadError = baseQuery.error ?? currentQuery.error;
+  if (!current && hasCode(currentQuery.error, 'config-not-found'))
+    return 'This config has been deleted. Restore it, or withdraw the change request.';
   if (loadError && (!editSession || !current)) return <ErrorAlert error={loadError} />;
   if (!editSession || !current) return <Skeleton h={160} />;
   return (

@@ -1,5 +1,5 @@
 import { Button, Checkbox, Group, Paper, Stack, TextInput, Title } from '@mantine/core';
-import { useInputState } from '@mantine/hooks';
+import { useInputState, useWindowEvent } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
 import { useCallback, useReducer, useState } from 'react';
 import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
@@ -7,6 +7,7 @@ import { editRequest, cacheRequest } from '../../api/change-requests';
 import { hasCode } from '../../api/problem';
 import { useChange } from '../../ui/use-change';
 import { editPatch, patchBetween } from '../../api/json-patches';
+import { confirmLeaving } from '../../editing/document/drafts';
 import { JsonText } from '../../json/json-text';
 import {
   PublishOnApproval,
@@ -26,6 +27,7 @@ import {
   useSafeguardErrors,
 } from '../../editing/publishing/stages/safeguard-notices';
 import { ChangeButton } from '../../ui/change-button';
+import { ConfigLink } from '../../ui/links';
 import { toDateTimeField } from '../../ui/local-time';
 import { NoteInput } from '../../ui/note-input';
 import { Screen } from '../../ui/screen';
@@ -98,6 +100,13 @@ function EditForm({ latest, onRestart }: { readonly latest: ChangeRequestDetail;
   const [projectId = ''] = request.projectIds;
   const [plan, setPlan] = useState(request.stages && toPlan(request.stages, request));
   const { edits, onEdited, buildItems } = useEditedItems(items);
+  const fields = JSON.stringify([title, note, times, publishOnApproval, plan]);
+  const [initialFields] = useState(fields);
+  useWindowEvent('beforeunload', (event) => void (fields !== initialFields && confirmLeaving(event)));
+  // Saving moves each deletion to its config's current version, which the change request's hash does not cover.
+  const deletions = items.filter(({ operation }) => operation === 'delete');
+  const deletionsPin = usePinned({ hash: deletions.map(({ currentVersion }) => currentVersion).join() });
+  const isOutdated = pin.isOutdated || deletionsPin.isOutdated;
   const close = (): void => void navigate({ to: '.', search: {} });
   const save = useChange(
     (isConfirmed: boolean, header, query) => {
@@ -134,7 +143,7 @@ function EditForm({ latest, onRestart }: { readonly latest: ChangeRequestDetail;
     titleError ?? validateTimes(times, request) ?? planError ?? itemError ?? safeguardErrors.disabledReason;
   const isValidated = edits.every((edit) => edit.isValidated);
   const { trigger, isWaiting } = useDeferredAction(isValidated, () => {
-    if (disabledReason === undefined && !pin.isOutdated) save.mutate(safeguardErrors.isConfirmed);
+    if (disabledReason === undefined && !isOutdated) save.mutate(safeguardErrors.isConfirmed);
   });
   return (
     <Screen title={`Edit ${request.title}`} isUserText>
@@ -165,6 +174,14 @@ function EditForm({ latest, onRestart }: { readonly latest: ChangeRequestDetail;
         </p>
         <RequestedChanges items={latest.items} isPending />
       </ChangedElsewhere>
+      <ChangedElsewhere pin={deletionsPin} mutation={save}>
+        The configs to delete have changed since you opened this form.
+        {deletions.map((item) => (
+          <div key={idOf(item)}>
+            <ConfigLink config={item} /> is at version {item.currentVersion}.
+          </div>
+        ))}
+      </ChangedElsewhere>
       <div className="below">
         {hasCode(save.error, 'stages-required') && <StagesRequired projectId={projectId} isRejected />}
         <SafeguardNotices state={safeguardErrors} />
@@ -177,7 +194,7 @@ function EditForm({ latest, onRestart }: { readonly latest: ChangeRequestDetail;
           <ChangeButton
             onClick={trigger}
             loading={save.isPending || isWaiting}
-            disabled={pin.isOutdated}
+            disabled={isOutdated}
             disabledReason={disabledReason}
             isValidated={isValidated}
           >

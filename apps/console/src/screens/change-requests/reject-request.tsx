@@ -3,6 +3,7 @@ import { useInputState } from '@mantine/hooks';
 import type { ReactNode } from 'react';
 import { ChangeButton } from '../../ui/change-button';
 import { Dialog } from '../../ui/dialog';
+import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
 import { useConfirmation } from '../../ui/use-confirmation';
 import { DialogButtons } from '../../ui/dialog-buttons';
@@ -18,7 +19,7 @@ interface RejectRequestProps {
 /** The dialog that rejects a change request. It requires a reason, so that the author knows what to fix. */
 export function RejectRequest({ title, isOutdated, children, onReject, onClose }: RejectRequestProps) {
   const [reason, setReason] = useInputState('');
-  const { confirm, isRunning } = useConfirmation(() => onReject(reason.trim()), onClose);
+  const { confirm, isRunning, error } = useConfirmation(() => onReject(reason.trim()), onClose);
   return (
     <Dialog onClose={onClose} title={`Reject ${title}`}>
       <Form onSubmit={confirm}>
@@ -34,6 +35,7 @@ export function RejectRequest({ title, isOutdated, children, onReject, onClose }
             onChange={setReason}
           />
           {children}
+          {error !== undefined && <ErrorAlert error={error} />}
           <DialogButtons onCancel={onClose} cancelLabel="Back">
             <ChangeButton
               type="submit"

@@ -1,6 +1,6 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { createMemoryHistory, createRootRoute, createRouter, RouterContextProvider } from '@tanstack/react-router';
-import { screen, waitFor } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import { mockApi, problem, renderPage } from '../../../test/render-page';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import { JsonText } from '../../json/json-text';
@@ -80,6 +80,16 @@ it('reports a rollout that halts immediately', async () => {
   const { user } = show([item('production')], { 'POST /v1/requests/r/approve': halted });
   await user.click(screen.getByText('Approve and publish'));
   await screen.findByText('Approved, but its rollout was halted. pod-1 rejected it.');
+});
+
+it('keeps the reason and shows the error in the dialog if a rejection fails', async () => {
+  const { user } = show([item('production')], { 'POST /v1/requests/r/reject': problem(403, 'forbidden') });
+  await user.click(screen.getByText('Reject'));
+  await user.type(screen.getByLabelText('Reason'), 'Too much.');
+  const dialog = within(screen.getByRole('dialog'));
+  await user.click(dialog.getByRole('button', { name: 'Reject' }));
+  await dialog.findByText('forbidden');
+  expect(screen.getByLabelText('Reason')).toHaveProperty('value', 'Too much.');
 });
 
 it('offers an author to withdraw, not to reject', () => {

@@ -1,14 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
-import { schemaQuery } from '../../api/queries';
+import { projectQuery, schemaQuery } from '../../api/queries';
 import type { StoredDraft } from '../../editing/document/drafts';
 import { deleteDraft, draftIdOf } from '../../editing/document/drafts';
 import { RequestProject } from '../../editing/publishing/request-project';
 import { ConfirmButton } from '../../ui/confirm-button';
+import { CopyableText } from '../../ui/copyable-text';
 import { TextLink } from '../../ui/links';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
-/** Lists drafts of any kind, each with a link to its form. */
+/** Lists drafts of any kind, each with a link to its form, or with its text if its project cannot be opened. */
 export const DraftList = ({ drafts }: { readonly drafts: readonly StoredDraft[] }) => (
   <Table columns={['Draft', 'Project']} hasActions>
     {drafts.map((draft) => (
@@ -20,15 +21,24 @@ export const DraftList = ({ drafts }: { readonly drafts: readonly StoredDraft[] 
 function DraftRow({ draft }: { readonly draft: StoredDraft }) {
   const schemaId = draft.kind === 'schema' ? draft.schemaId : '';
   const { data: schema } = useQuery({ ...schemaQuery(schemaId), enabled: schemaId !== '' });
+  const projectId = 'projectId' in draft ? draft.projectId : '';
+  const { isLoadingError: isOrphaned } = useQuery({ ...projectQuery(projectId), enabled: projectId !== '' });
   const { label, link } = describeDraft(draft, schema?.name);
   return (
     <tr>
       <td className="col-wide">
-        <TextLink {...link}>
-          <UserText>{label}</UserText>
-        </TextLink>
+        {isOrphaned ? (
+          <>
+            <UserText>{label}</UserText>
+            <CopyableText label={`draft of ${label}`} text={draft.text} />
+          </>
+        ) : (
+          <TextLink {...link}>
+            <UserText>{label}</UserText>
+          </TextLink>
+        )}
       </td>
-      <td>{'projectId' in draft && <RequestProject projectId={draft.projectId} />}</td>
+      <td>{isOrphaned ? 'Cannot be opened' : projectId && <RequestProject projectId={projectId} />}</td>
       <td className="col-narrow">
         <ConfirmButton
           label="Discard"

@@ -21,6 +21,7 @@ export function DeleteSchema({ schema }: { schema: ApiSchemas['SchemaDto'] }) {
     (_input: undefined, header) =>
       dataOf(api.DELETE('/v1/schemas/{schemaId}', { params: { path: { schemaId }, query, header } })),
     {
+      showsErrorsInline: true,
       onDone: () => {
         void navigate({ to: '/schemas' });
         notifyDeleted(`Deleted ${name}.`, toRestorableSchema(schema));

@@ -1,7 +1,7 @@
 import type { ValueSummary } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { Subject } from '../../api/subject';
 import type { ValueField } from '../../api/values';
@@ -33,7 +33,7 @@ export const isReviewShortcut = ({ key, ctrlKey, metaKey }: KeyboardEvent): bool
 /** One value: a switch, a button that edits it in place, or a link to the editor if it does not fit in a line. */
 export function FieldValue({ edited, ...cell }: FieldValueProps) {
   const { row, column, position, field } = cell;
-  const [input, setInput] = useState<CellInput>();
+  const [input, setInput] = useState<CellInput & { readonly pinned: PinnedValue }>();
   const button = useRef<HTMLButtonElement>(null);
   const [value, version] = [edited ?? field.values[position], row.cells[position]?.version];
   if (!value || !version) return null;
@@ -41,11 +41,11 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
   const label = labelOf(cell);
   const canEdit = column.canEdit && !row.cells[position]?.source;
   const config = { projectId: column.id, key: row.key };
-  const save = (json: string, pointer = field.pointer, onFailure?: () => void): void =>
-    enqueue(async () => (await import('./field-edits')).editField(config, version, pointer, json), onFailure);
+  const save = (json: string, pointer = field.pointer, shownVersion = version, onFailure?: () => void): void =>
+    enqueue(async () => (await import('./field-edits')).editField(config, shownVersion, pointer, json), onFailure);
   // The input closes before the draft is written, so that typing can continue. A failure reopens it, and must have
   // rendered when `waitForEdits` resolves.
-  const reopen = (text: string): void => flushSync(() => setInput({ text, error: 'Not saved' }));
+  const reopen = (): void => flushSync(() => setInput(input && { ...input, error: 'Not saved' }));
   if (kind === 'boolean') return <CellSwitch label={label} isOn={preview === 'true'} canEdit={canEdit} onSave={save} />;
   if (flag)
     return (
@@ -82,18 +82,17 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
         ref={button}
         {...props}
         aria-label={`Edit ${label}: ${text}`}
-        onClick={() => setInput(input ?? { text: preview })}
+        onClick={() => setInput(input ?? { text: preview, pinned: { version, kind: inputKind, text: preview } })}
       >
         {text}
       </button>
       {input && (
         <ValueInput
           label={label}
-          kind={inputKind}
-          savedText={preview}
+          pinned={input.pinned}
           input={input}
-          onChange={setInput}
-          onSave={(json) => save(json, field.pointer, () => reopen(input.text))}
+          onChange={(next) => setInput({ ...next, pinned: input.pinned })}
+          onSave={(json) => save(json, field.pointer, input.pinned.version, reopen)}
           onClose={(returnsFocus) => {
             setInput(undefined);
             if (returnsFocus) button.current?.focus();
@@ -181,10 +180,16 @@ interface CellInput {
   readonly error?: string;
 }
 
+/** The cell as it was when its input opened. The edit is based on that version, so a later change is a conflict. */
+interface PinnedValue {
+  readonly version: number;
+  readonly kind: ValueSummary['kind'];
+  readonly text: string;
+}
+
 interface ValueInputProps {
   readonly label: string;
-  readonly kind: ValueSummary['kind'];
-  readonly savedText: string;
+  readonly pinned: PinnedValue;
   readonly input: CellInput;
   readonly onChange: (input: CellInput) => void;
   readonly onSave: (json: string) => void;
@@ -192,7 +197,8 @@ interface ValueInputProps {
 }
 
 /** Saves on Enter and on blur. Invalid text stays and blocks the review, until it is fixed or cancelled with Escape. */
-function ValueInput({ label, kind, savedText, input: { text, error }, onChange, onSave, onClose }: ValueInputProps) {
+function ValueInput({ label, pinned, input: { text, error }, onChange, onSave, onClose }: ValueInputProps) {
+  const { kind } = pinned;
   useTrackedInput(incompleteCells, label, error !== undefined);
   const isClosed = useRef(false);
   const close = (returnsFocus: boolean): void => {
@@ -203,7 +209,7 @@ function ValueInput({ label, kind, savedText, input: { text, error }, onChange, 
   };
   const commit = (returnsFocus: boolean): void => {
     if (isClosed.current) return;
-    if (text === savedText) return close(returnsFocus);
+    if (text === pinned.text) return close(returnsFocus);
     const json = kind === 'string' ? JSON.stringify(text) : text.trim();
     if (kind === 'boolean' && json !== 'true' && json !== 'false')
       return onChange({ text, error: 'Enter true or false' });
@@ -212,6 +218,13 @@ function ValueInput({ label, kind, savedText, input: { text, error }, onChange, 
     onSave(json);
     close(returnsFocus);
   };
+  // Another user's change can remove the cell, which causes no blur.
+  const onUnmount = useEffectEvent(() => {
+    if (text === pinned.text || error !== undefined) return;
+    commit(false);
+    if (!isClosed.current) notifyError(`The invalid input in ${label} was discarded.`);
+  });
+  useEffect(() => () => onUnmount(), []);
   return (
     <span className="cell-input">
       <input

@@ -23,8 +23,15 @@ type RebaseResult =
   | { readonly kind: 'already-applied' }
   | { readonly kind: 'conflict'; readonly messages: readonly string[] };
 
-const conflict = (message: string): RebaseResult => ({ kind: 'conflict', messages: [message] });
-const conflictAdvice = 'edit the change request to resolve the conflict';
+const conflict = (causes: string | readonly string[]): RebaseResult => ({
+  kind: 'conflict',
+  messages: [causes].flat().map((cause) => `${cause}; edit the change request to resolve the conflict`),
+});
+
+const deletionConflict = (key: string): RebaseResult => ({
+  kind: 'conflict',
+  messages: [`${key} has been deleted since; restore it, or withdraw the change request`],
+});
 
 /**
  * Rebases the items of a change request onto the current versions of their configs. A patch is validated again, and
@@ -49,18 +56,18 @@ export class ChangeRequestRebaser {
     // A base item cannot be merged, because the environments' items were computed from its exact content.
     const baseItems = new Set(items.map((item) => findBaseItem(this.consensus.state, item, items)));
     const rebaseItem = async (item: RequestItemEntity): Promise<RebaseResult> => {
-      if (item.patch) return this.#rebasePatch(item, changeRequest, context);
+      const exists = this.consensus.state.of(configs).get(item.projectId, item.key) !== undefined;
+      if (item.patch) return exists ? this.#rebasePatch(item, changeRequest, context) : deletionConflict(item.key);
       if (isUnchangedSince(this.consensus.state, item, item.expectedVersion))
         return { kind: 'rebased', change: toChangeInput(item, changeRequest) };
-      if (baseItems.has(item)) return conflict(`${item.key} has changed in the base project`);
+      if (exists && baseItems.has(item)) return conflict(`${item.key} has changed in the base project`);
       return this.#rebaseContent(item, context);
     };
     for (const [position, item] of items.entries()) {
       const result = await rebaseItem(item);
       if (result.kind === 'rebased') rebasedItems.push(result.change);
       if (result.kind === 'conflict')
-        for (const message of result.messages)
-          errors.add({ pointer: `/items/${position}`, message: `${message}; ${conflictAdvice}` });
+        for (const message of result.messages) errors.add({ pointer: `/items/${position}`, message });
     }
     if (!errors.isEmpty) reject('version-conflict', { errors: errors.toArray() });
     if (rebasedItems.length === 0)
@@ -99,7 +106,7 @@ export class ChangeRequestRebaser {
     const { projectId, key, content, expectedVersion } = item;
     const current = this.consensus.state.of(configs).get(projectId, key);
     const isDeletion = content === null;
-    if (!current) return isDeletion ? { kind: 'already-applied' } : conflict(`${key} has been deleted since`);
+    if (!current) return isDeletion ? { kind: 'already-applied' } : deletionConflict(key);
     if (isDeletion) return conflict(`${key} has changed since, and this change request would delete it`);
     // Inverses undo the config's temporary changes, so that the merge can tell temporary values from permanent ones.
     const inverses = inversesOf(this.consensus.state, item);
@@ -118,7 +125,7 @@ export class ChangeRequestRebaser {
     });
     const alsoChanged = (subject: string): string => `${subject} was also changed by someone else`;
     if (conflicting.length > 0)
-      return { kind: 'conflict', messages: conflicting.map(({ pointer }) => alsoChanged(shorten(key + pointer, 180))) };
+      return conflict(conflicting.map(({ pointer }) => alsoChanged(shorten(key + pointer, 180))));
     const { schemaId } = item;
     const changesSchema = schemaId !== null && schemaId !== ancestor?.schemaId && schemaId !== current.schemaId;
     const hasSchemaChangedSince = ancestor !== undefined && current.schemaId !== ancestor.schemaId;

@@ -56,11 +56,13 @@ const latestEventsSql = `SELECT request_id, index, type FROM (
 
 /**
  * The server publishes a rollout, so its `finished` event has no actor. If a user has skipped the remaining stages, only
- * the audit log names them. The summaries of released commands never change.
+ * the audit log names them. The summaries of released commands never change, and start with the name of the API token
+ * if one was used.
  */
-const finisherSql = `SELECT audit.actor_id FROM audit_records AS audit
+const finisherSql = String.raw`SELECT audit.actor_id FROM audit_records AS audit
   WHERE event.type = 'finished' AND audit.command = 'rollout.control@1' AND audit.index BETWEEN event.attempt AND event.index
-    AND audit.subject_id = $1 AND audit.outcome = 'applied' AND audit.summary LIKE 'finish %'
+    AND audit.subject_id = $1 AND audit.outcome = 'applied'
+    AND audit.summary ~ '^(with token "([^"\\]|\\.)*": )?finish '
   ORDER BY audit.index LIMIT 1`;
 
 const eventsSql = `SELECT index, type, at, coalesce(actor_id, (${finisherSql})) AS actor_id,
