@@ -42,7 +42,7 @@ export function MoveToSecret({
       onSubmit={() => (exists ? onMoved(name) : saveSecret.mutate({ name, value, expectedVersion: 0 }))}
       onClose={onClose}
     >
-      <SecretNameInput name={name} onChange={setName} />
+      <SecretNameInput name={name} onChange={setName} autoFocus={text !== ''} />
       {exists ? (
         <Text size="sm">
           A secret with this name already exists. The field will reference it, and the secret's value will not change.

@@ -14,6 +14,8 @@ const requestOf = (fields: object) =>
     id: 'r',
     hash: 'h',
     title: 'Clean up',
+    state: 'open',
+    actions: ['edit'],
     projectIds: ['shop'],
     approvalsNeeded: 0,
     publishAt: null,
@@ -39,6 +41,15 @@ it('moves a deletion to a newer version only after the user has accepted it', as
   await user.click(screen.getByText('Continue with the latest'));
   await user.click(button);
   await waitFor(() => expect(save).toHaveBeenCalledWith(expect.stringContaining('"expectedVersion":2')));
+});
+
+it('keeps the input and says so if the change request is published in the meantime', async () => {
+  const { user, request } = open();
+  await user.type(await screen.findByLabelText('Title'), '!');
+  request.set({ ...request.get(), state: 'published', actions: [] });
+  await screen.findByText(/without your edits/);
+  screen.getByText('This change request can no longer be edited');
+  screen.getByDisplayValue('Clean up!');
 });
 
 it('asks before the browser leaves an edited title', async () => {

@@ -31,6 +31,7 @@ import { ConfigLink } from '../../ui/links';
 import { toDateTimeField } from '../../ui/local-time';
 import { NoteInput } from '../../ui/note-input';
 import { Screen } from '../../ui/screen';
+import { RequestStatus } from '../../ui/status-badge';
 import { ErrorAlert } from '../../ui/error-alert';
 import { useDeferredAction } from '../../ui/use-deferred-action';
 import { UserText } from '../../ui/user-text';
@@ -106,7 +107,9 @@ function EditForm({ latest, onRestart }: { readonly latest: ChangeRequestDetail;
   // Saving moves each deletion to its config's current version, which the change request's hash does not cover.
   const deletions = items.filter(({ operation }) => operation === 'delete');
   const deletionsPin = usePinned({ hash: deletions.map(({ currentVersion }) => currentVersion).join() });
-  const isOutdated = pin.isOutdated || deletionsPin.isOutdated;
+  // Nor does the hash cover a review.
+  const statePin = usePinned({ hash: latest.state });
+  const isOutdated = pin.isOutdated || deletionsPin.isOutdated || statePin.isOutdated;
   const close = (): void => void navigate({ to: '.', search: {} });
   const save = useChange(
     (isConfirmed: boolean, header, query) => {
@@ -137,10 +140,16 @@ function EditForm({ latest, onRestart }: { readonly latest: ChangeRequestDetail;
   );
   const safeguardErrors = useSafeguardErrors(save.error);
   const itemError = edits.find(({ disabledReason }) => disabledReason !== undefined)?.disabledReason;
+  const closedError = latest.actions.includes('edit') ? undefined : 'This change request can no longer be edited';
   const titleError = title.trim() === '' ? 'Enter a title' : undefined;
   const planError = plan && validatePlan(plan);
   const disabledReason =
-    titleError ?? validateTimes(times, request) ?? planError ?? itemError ?? safeguardErrors.disabledReason;
+    closedError ??
+    titleError ??
+    validateTimes(times, request) ??
+    planError ??
+    itemError ??
+    safeguardErrors.disabledReason;
   const isValidated = edits.every((edit) => edit.isValidated);
   const { trigger, isWaiting } = useDeferredAction(isValidated, () => {
     if (disabledReason === undefined && !isOutdated) save.mutate(safeguardErrors.isConfirmed);
@@ -181,6 +190,9 @@ function EditForm({ latest, onRestart }: { readonly latest: ChangeRequestDetail;
             <ConfigLink config={item} /> is at version {item.currentVersion}.
           </div>
         ))}
+      </ChangedElsewhere>
+      <ChangedElsewhere pin={statePin} mutation={save}>
+        This change request is now <RequestStatus request={latest} />, without your edits.
       </ChangedElsewhere>
       <div className="below">
         {hasCode(save.error, 'stages-required') && <StagesRequired projectId={projectId} isRejected />}

@@ -1,6 +1,7 @@
 import { Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useParams, useSearch, useNavigate } from '@tanstack/react-router';
+import { useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import { hasCode } from '../../api/problem';
 import type { ChangeRequestDetail, ChangeRequest } from '../../api/change-requests';
@@ -35,13 +36,17 @@ export function RequestScreen() {
   const { requestId = '' } = useParams({ strict: false });
   const { edit }: RequestSearch = useSearch({ strict: false });
   const query = useQuery(requestQuery(requestId));
+  // A form that is open stays open when the change request can no longer be edited, so that its input is not lost.
+  const [editedId, setEditedId] = useState<string>();
+  const isEditing = edit === true && (editedId === requestId || query.data?.actions.includes('edit') === true);
+  if (isEditing !== (editedId === requestId)) setEditedId(isEditing ? requestId : undefined);
   if (!query.data && hasCode(query.error, 'request-not-found'))
     return (
       <Empty isPage icon="requests" title="Change request not found">
         It may not exist, or you may not have access to its projects.
       </Empty>
     );
-  const View = edit === true && query.data?.actions.includes('edit') ? EditRequest : RequestView;
+  const View = isEditing ? EditRequest : RequestView;
   return (
     <QueryView query={query} height={320}>
       {(request) => <View key={requestId} request={request} />}

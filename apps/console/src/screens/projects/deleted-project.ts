@@ -6,7 +6,7 @@ export const toRestorableProject = ({ id, name }: Pick<Restorable, 'id' | 'name'
   id,
   name,
   // Only a project without protection can be deleted.
-  caveat: 'It is NOT protected, nor is any environment of it. To require approvals, open Settings › Protection.',
+  caveat: 'It is NOT protected. To require approvals, open Settings › Protection in each environment.',
   restore: (header, newName) =>
     dataOf(
       api.POST('/v1/projects/{projectId}/restore', {
