@@ -102,10 +102,11 @@ describeUnless(withoutTools('bash', 'curl', 'jq', 'npm'), 'the package', () => {
       expect(await installed.isReady()).toBe(false);
     });
 
-    it('reverts a migration with the command from the upgrade guide', async () => {
+    it('runs the command from the upgrade guide that reverts a migration', async () => {
       const guide = readFileSync(join(root, 'docs', 'operate', 'upgrade.md'), 'utf8');
       const [, command = ''] = /`(node node_modules\/config-guardian\/[^`]* revert)`/.exec(guide) ?? [];
-      expect(await installed.run(command)).toMatch(/^Reverted \w+\.$/m);
+      // The newest migration adds a column that signing in has filled.
+      await expect(installed.run(command)).rejects.toThrow(/Reverting \w+ would delete the data in refresh_families/);
     });
 
     it('runs a demo that ignores settings, halts the bad change, publishes a good one and leaves nothing', async () => {
