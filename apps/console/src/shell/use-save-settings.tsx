@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useAction } from '../api/actions';
 import { hasCode, messageOf } from '../api/problem';
+import { byStage } from '../ui/environment';
 import type { Project } from '../ui/project-family';
 import { useChange } from '../ui/use-change';
 import type { EnvironmentPreview, Review, SettingsPreview } from './settings-review';
@@ -43,7 +44,10 @@ async function loadReview(projectId: string, { preview, environments }: Settings
       (result) => ({ ...result, environment }),
       (error: unknown) => ({ before: {}, after: {}, isWeakening: false, environment, error: messageOf(error) }),
     );
-  return { own: await preview(projectId), environments: await Promise.all(environments.map(previewIn)) };
+  return {
+    own: await preview(projectId),
+    environments: await Promise.all(environments.toSorted(byStage).map(previewIn)),
+  };
 }
 
 type ReviewedChange = Review & { readonly change: SettingsChange };

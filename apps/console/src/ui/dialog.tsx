@@ -29,7 +29,7 @@ export function Dialog({ opened = true, showsCredential = false, isStacked = fal
     dialogLocks.add(isLocked);
     return () => void dialogLocks.delete(isLocked);
   });
-  useEffect(() => (isStacked ? focusTopDialog : undefined), [isStacked]);
+  useEffect(() => (isStacked ? focusTopDialog : undefined), [isStacked, isRunning]);
   // A double click can open the dialog or reveal its credential, and then land on whatever has appeared there.
   const hasBeenClicked = useRef(false);
   useLayoutEffect(() => {
@@ -72,7 +72,7 @@ function ignore(event: SyntheticEvent): void {
 const hideEscapeFromModals = ({ target }: FocusEvent): void =>
   target.setAttribute('data-mantine-stop-propagation', 'true');
 
-/** The button that has opened a stacked dialog may be disabled or gone, so the dialog behind it gets the focus. */
+/** A button loses the focus when it is disabled or removed, but a stacked dialog gets its keys only through the focus. */
 function focusTopDialog(): void {
   if (document.activeElement !== document.body) return;
   [...document.querySelectorAll<HTMLElement>('[role="dialog"]')].at(-1)?.focus();
