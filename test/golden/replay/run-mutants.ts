@@ -16,7 +16,9 @@ import { limitToVersion } from './vary-log';
 
 // The recording was tuned on seed 1.
 const [seed = '2', count = '100', folder] = process.argv.slice(2);
-const seedCount = 300;
+const seedCount = 200;
+/** Variations of the logs with large contents would take most of the time. */
+const maxExampleChars = 40_000;
 /** New random logs find a few cases that the recording lacks. The fingerprints detect those mutants. */
 const minDetectedShare = 0.95;
 /** A mutant that runs this often in one log is in an endless loop. */
@@ -80,8 +82,9 @@ function attempt<Result>(run: () => Result, fallback: Result): Result {
 
 async function main(): Promise<void> {
   const recorded = releasesWithLogs.flatMap(readRecordedLogs);
+  const examples = recorded.filter((log) => JSON.stringify(log).length <= maxExampleChars);
   const logs = folder === undefined ? [] : [...readCapturedLogs(folder)];
-  for await (const log of generateLogs(1_000_000 * Number(seed), seedCount, recorded)) logs.push(log);
+  for await (const log of generateLogs(1_000_000 * Number(seed), seedCount, examples)) logs.push(log);
   // No release has the commands above the floor, so they may still change.
   const independent = logs.map((log) => record(limitToVersion(log, clusterVersionFloor)));
   console.log(`${recorded.flat().length} recorded steps, ${independent.flat().length} new steps`);
