@@ -2,10 +2,13 @@
 import { screen, waitFor } from '@testing-library/react';
 import { mockApi } from '../../../test/render-page';
 import { renderRoute } from '../../../test/render-route';
-import { saveDraft } from '../../editing/document/drafts';
+import { deleteDraft, saveDraft } from '../../editing/document/drafts';
 import { AllDraftsScreen } from './drafts-screen';
 
-afterEach(() => jest.restoreAllMocks());
+afterEach(() => {
+  jest.restoreAllMocks();
+  deleteDraft({ projectId: 'shop', key: 'app' });
+});
 
 it('shows the text of a draft whose project cannot be opened, and discards it', async () => {
   mockApi({ 'GET /v1/projects/shop': { id: 'shop', name: 'shop', environment: null, parentId: null } });

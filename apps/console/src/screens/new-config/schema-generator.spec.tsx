@@ -2,7 +2,6 @@
 import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
 import { screen } from '@testing-library/react';
 import { mockApi, renderPage } from '../../../test/render-page';
-import { hasDrafts } from '../../editing/document/drafts';
 import type { JsonNode } from '../../json/json-tree';
 import { parseJson } from '../../json/json-tree';
 import { SchemaGenerator } from './schema-generator';
@@ -27,12 +26,14 @@ describe('SchemaGenerator', () => {
     const isRequired = async (): Promise<boolean> =>
       (await screen.findByRole<HTMLInputElement>('checkbox', { name: 'port is required' })).checked;
 
+    // Other suites share this storage.
+    const storedCount = sessionStorage.length;
     const page = renderGenerator('{"port":80}');
     await screen.findByDisplayValue('Shop.app');
     expect(await isRequired()).toBe(false);
     await page.user.click(screen.getByRole('checkbox', { name: 'port is required' }));
     expect(await isRequired()).toBe(true);
     page.unmount();
-    expect(hasDrafts()).toBe(false);
+    expect(sessionStorage.length).toBe(storedCount);
   });
 });
