@@ -3,6 +3,7 @@
  * stored result in new random logs, and in those captured in FOLDER. The recorded logs should detect these mutants.
  */
 import { hash } from 'node:crypto';
+import { createContext, runInContext } from 'node:vm';
 import { clusterVersionFloor } from '../../../apps/server/src/common/release';
 import type { RecordedLog } from './log-files';
 import { readCapturedLogs, readRecordedLogs, releasesWithLogs } from './log-files';
@@ -21,8 +22,10 @@ const seedCount = 200;
 const maxExampleChars = 40_000;
 /** New random logs find a few cases that the recording lacks. The fingerprints detect those mutants. */
 const minDetectedShare = 0.95;
-/** A mutant that runs this often in one log is in an endless loop. */
+/** A mutant that runs this often in one log is in an endless loop, which may soon exhaust the memory. */
 const maxEvaluations = 20_000_000;
+/** Ends the endless loops that a mutant causes elsewhere. */
+const logTimeoutMs = 60_000;
 
 interface Mutant {
   readonly id: number;
@@ -66,9 +69,12 @@ function loadMutant({ site: { file, source, node }, replacement }: Mutant): Buil
   return loadBuild(new Map([[file, mutated]]));
 }
 
+const timedContext = createContext();
+
 function differs(build: Build, log: RecordedLog): boolean {
   evaluations = 0;
-  return build.findDifference(log) !== undefined;
+  timedContext.replay = () => build.findDifference(log);
+  return runInContext('replay()', timedContext, { timeout: logTimeoutMs }) !== undefined;
 }
 
 /** Returns `fallback` if the mutant crashes. */
