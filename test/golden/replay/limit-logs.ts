@@ -57,16 +57,32 @@ function exceedRestartingApps(log: ScriptedLog): void {
   for (const app of names(202).toReversed()) log.send('restarts.record-turns@1', { projectId, app, ...round }, null);
 }
 
-function exceedTemporaryChanges(log: ScriptedLog): void {
+/** Creates a config with the first content, and publishes each other one as a temporary change. */
+function changeTemporarily(log: ScriptedLog, contents: readonly unknown[]): void {
   const config = { projectId, key: 'k', schemaId: 's', closure: [] };
-  log.send('config.create@1', { ...config, content: '{}' });
-  for (let count = 1; count <= 21; count++) {
-    const content = JSON.stringify(Object.fromEntries(names(count).map((name) => [name, 1])));
+  log.send('config.create@1', { ...config, content: JSON.stringify(contents[0]) });
+  for (let count = 1; count < contents.length; count++) {
+    const content = JSON.stringify(contents[count]);
     const item = { operation: 'update', ...config, content, namesSchema: false, ...anyVersion };
     const change = { title: 'Add a field', note: null, items: [item] };
     log.openTemporaryChange(`change ${count}`, change);
     log.send('changeset.apply@4', { changesetId: `change ${count}`, ...change, reverts: null, request: 'now' });
   }
+}
+
+function exceedTemporaryChanges(log: ScriptedLog): void {
+  const contents = names(22).map((_name, count) => Object.fromEntries(names(count).map((name) => [name, 1])));
+  changeTemporarily(log, contents);
+}
+
+/** Above 6,000 lines in both texts, another diff runs, which finds up to 150 added and removed lines. */
+function editLongText(log: ScriptedLog, addedCount: number): void {
+  const lines = names(3_100);
+  const middle = lines
+    .slice(1, -1)
+    .toSpliced(2_000, 2)
+    .toSpliced(1_000, 0, ...names(addedCount));
+  changeTemporarily(log, [lines.join('\n'), ['first', ...middle, 'last'].join('\n')]);
 }
 
 function exceedRotatedConfigs(log: ScriptedLog): void {
@@ -111,6 +127,7 @@ export function limitLogs(): readonly (readonly Step[])[] {
     exceedTemporaryChanges,
     exceedRotatedConfigs,
     takeBuiltInSchemaName,
+    ...[1, 144, 145].map((count) => (log: ScriptedLog) => editLongText(log, count)),
   ];
   const scripted = scripts.map((script) => {
     const log = new ScriptedLog();
