@@ -1,11 +1,11 @@
-import type { VersionedFeature } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import { defaultKeyName } from './api-key-grant';
 import type { ApiKeyEntity } from './api-key.entity';
 import type { NamedApiKeyEntity } from './named-api-key.entity';
 import { apiKeys, apiKeyTracking, apiKeyUses, namedApiKeys } from './projects.table';
 
-export const storingApiKeyUses = { since: 10 } as const satisfies VersionedFeature;
+/** The cluster version that introduced the stored day of an API key's last use. */
+export const minVersionForApiKeyUses = 10;
 
 /** Returns a date such as `2026-01-31`. These sort as strings. */
 export const utcDayOf = (timeMs: number): string => new Date(timeMs).toISOString().slice(0, 10);

@@ -1,12 +1,12 @@
 import { aMachineWithMembers, asRoot } from '../../../../../test/support/access/members';
-import { keysNamed, lastUsedOnOf, storingApiKeyUses, trackingStartOf } from './api-key-use.rules';
+import { keysNamed, lastUsedOnOf, minVersionForApiKeyUses, trackingStartOf } from './api-key-use.rules';
 import { recordApiKeyUse } from './commands/record-api-key-use.command';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { apiKeyUses } from './projects.table';
 
 function aProject() {
   const machine = aMachineWithMembers();
-  machine.state.clusterVersion = storingApiKeyUses.since;
+  machine.state.clusterVersion = minVersionForApiKeyUses;
   return {
     state: machine.state,
     record: (hash: string, usedOn: string, today = usedOn) =>

@@ -1,7 +1,7 @@
 import type { Caller } from '../../common/caller';
 import { hasAllowedCredential, rejectApiToken } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
-import type { ApplyContext, VersionedFeature } from '../../storage/consensus/command';
+import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import type { RoleName } from '../roles/role.entity';
@@ -14,7 +14,7 @@ import { delegations } from './projects.table';
 export type Delegation = Pick<DelegationEntity, 'adminsCopyProject' | 'editorsCreateConfigs'>;
 
 /** The cluster version that introduced delegation. */
-export const delegationSupport = { since: 8 } as const satisfies VersionedFeature;
+export const minVersionForDelegation = 8;
 
 /** An environment inherits nothing from its base project. */
 export function delegationOf(state: StateView, projectId: string): Delegation {

@@ -1,6 +1,5 @@
 import { listNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
-import type { VersionedFeature } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import { isTeamMember } from '../roles/team.rules';
 import { userGroups } from '../users/user-groups.table';
@@ -16,9 +15,6 @@ export const defaultProtection = { undoHours: 24, emergency: 'admin' } as const;
 /** Returns undefined if the project is not protected. */
 export const protectionOf = (state: StateView, projectId: string): ProtectionEntity | undefined =>
   state.of(protections).get(projectId);
-
-/** `approvers` and `secrets` need this cluster version, as do change requests that rotate a secret. */
-export const extendedProtection = { since: 6 } as const satisfies VersionedFeature;
 
 /** Returns `user:ID`, `team:ID` and `group:NAME` entries. With an empty list, the role alone decides who may approve. */
 export const listedApproversOf = (protection: Pick<ProtectionEntity, 'approvers'> | undefined): readonly string[] =>

@@ -1,11 +1,7 @@
 import { reject } from '../../common/problems/rejected';
-import type { VersionedFeature } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { TeamEntity } from './team.entity';
 import { teamMembers, teamRoles, teams } from './teams.table';
-
-/** Teams need this cluster version. */
-export const teamSupport = { since: 8 } as const satisfies VersionedFeature;
 
 export type NamedTeam = Pick<TeamEntity, 'id' | 'name'>;
 

@@ -3,7 +3,7 @@
 // The same changeset may create that version: a "base item" takes `app` in the base project from version 3 to 4, and
 // the environment's item for `app` has `baseVersion` 4.
 import { hash } from 'node:crypto';
-import { valueChanges } from '../../content/write-gate/temporary-values.rules';
+import { minVersionForValueChanges } from '../../content/write-gate/temporary-values.rules';
 import { reject } from '../../common/problems/rejected';
 import type { Caller } from '../../common/caller';
 import type { ConfigName } from '../../common/config-name';
@@ -154,7 +154,7 @@ export function requireBaseItemWrites(state: StateView, item: ChangesetItem, ite
   if (baseItem?.operation !== 'update') return;
   // A secret rotation may have taken the planned version number. Older clusters lack `renumberBaseVersion` to fix that.
   const needsRenumbering = lastVersionOf(state, baseItem) !== baseItem.expectedVersion;
-  const canRenumber = state.clusterVersion >= valueChanges.since;
+  const canRenumber = state.clusterVersion >= minVersionForValueChanges;
   if ((needsRenumbering && !canRenumber) || isNoOpItem(state, baseItem))
     reject(
       'version-conflict',

@@ -6,18 +6,9 @@ import { copyRoles } from '../../access/roles/copy-roles.rules';
 import { safeguardsOf } from '../../content/write-gate/safeguards.rules';
 import type { Safeguards } from '../../content/write-gate/safeguards.rules';
 import { safeguards } from '../../content/write-gate/tables/rollouts.table';
-import type {
-  ApplyContext,
-  AuditNote,
-  Permission,
-  PermissionRule,
-  VersionedFeature,
-} from '../../storage/consensus/command';
+import type { ApplyContext, AuditNote, Permission, PermissionRule } from '../../storage/consensus/command';
 import { stampCreation } from '../../storage/consensus/stamp';
 import type { WritableState } from '../../storage/consensus/state/transaction';
-
-/** Creating a project or an environment like another one needs this cluster version. */
-export const creatingLike = { since: 8 } as const satisfies VersionedFeature;
 
 /** Requires the permission to create a project like the one identified by `projectId`. */
 export const projectCopier: Permission = { rule: 'project-copier' };
@@ -52,8 +43,6 @@ export interface Inheritance {
   readonly protectionFrom?: string | undefined;
   readonly safeguardsFrom?: string | undefined;
 }
-
-export const inheritingSettings = { since: 10 } as const satisfies VersionedFeature;
 
 export function inheritSettings(
   state: WritableState,

@@ -11,7 +11,6 @@ import {
 import { lastVersionOf } from '../changesets/changeset.rules';
 import { configBases, configs, removedVersions } from '../../content/configs/tables/configs.table';
 import type { VersionRange } from '../../content/configs/removed-versions.rules';
-import type { VersionedFeature } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import type { RemovalReason } from '../../storage/database/columns';
@@ -19,9 +18,6 @@ import { parseProjectName } from '../../access/projects/environment.rules';
 import { environments, projects } from '../../access/projects/projects.table';
 import { contentRemovals } from './retention.table';
 import { mergeRanges } from './version-ranges';
-
-/** The cluster version that the retention commands need. */
-export const historyRetention = { since: 4 } as const satisfies VersionedFeature;
 
 /** A reason to keep the content of a version. */
 export interface Dependency {

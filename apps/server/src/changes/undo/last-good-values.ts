@@ -8,7 +8,7 @@ import { findCopy, isCopy } from '../../content/configs/copies/copy.rules';
 import type { SourceColumns } from '../../content/configs/copies/copy.rules';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
 import type { RequestOptions } from '../../content/write-gate/change-intent.rules';
-import { restoringLastGood } from '../../content/write-gate/write-policy.rules';
+import { minVersionForLastGoodValues } from '../../content/write-gate/write-policy.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
 import type { ChangeInput } from '../changesets/change-input';
@@ -132,7 +132,7 @@ export class LastGoodValues {
     { isRollback, reverts, stages, until }: Submission,
     context: Pick<RequestContext, 'deadline'>,
   ): Promise<readonly ChangeInput[]> {
-    const isEnabled = this.consensus.state.clusterVersion >= restoringLastGood.since;
+    const isEnabled = this.consensus.state.clusterVersion >= minVersionForLastGoodValues;
     // An undo has its own plan, a rollout skips nothing, and a temporary change would return to the failing values.
     if (!isEnabled || !isRollback || reverts || stages || until) return items;
     const plannedByItem = new Map<ChangeInput, ChangeInput>();

@@ -2,7 +2,7 @@ import type { Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
 import type { Permission, PermissionRule } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
-import { delegationSupport, roleToCreateConfigs } from '../../access/projects/delegation.rules';
+import { minVersionForDelegation, roleToCreateConfigs } from '../../access/projects/delegation.rules';
 import { environmentOf } from '../../access/projects/environment.rules';
 import { checkProjectRole } from '../../access/projects/projects.permissions';
 import type { RoleName } from '../../access/roles/role.entity';
@@ -42,7 +42,7 @@ export function requireMayCreate(state: StateView, caller: Caller, creation: Con
   const role = roleToCreate(state, creation);
   const isEditor = !requireActor(state, caller).isAdmin && roleOf(state, caller, projectId) === 'editor';
   // Older nodes reject with the general message, and all nodes must store the same outcome.
-  if (role === 'admin' && isEditor && state.clusterVersion >= delegationSupport.since) rejectEditor(state, creation);
+  if (role === 'admin' && isEditor && state.clusterVersion >= minVersionForDelegation) rejectEditor(state, creation);
   checkProjectRole(state, caller, { projectId }, role);
 }
 

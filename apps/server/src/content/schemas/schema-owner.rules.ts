@@ -2,7 +2,6 @@ import { anyJsonSchemaId } from '@config-guardian/values';
 import type { Caller } from '../../common/caller';
 import { listNames, maxListedNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
-import type { VersionedFeature } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { EnvironmentEntity } from '../../access/projects/environment.entity';
 import { environmentOf } from '../../access/projects/environment.rules';
@@ -16,7 +15,7 @@ import type { SchemaSummary } from './schema.rules';
 import { schemas } from './schemas.table';
 
 /** The cluster version that introduced project-owned schemas. */
-export const ownedSchemas = { since: 3 } as const satisfies VersionedFeature;
+export const minVersionForOwnedSchemas = 3;
 
 /** Returns the owning project. A schema has no owner while its project is deleted. */
 export const ownerOf = (state: StateView, { projectId }: Pick<SchemaEntity, 'projectId'>): string | null =>
@@ -63,7 +62,7 @@ export function requireNewOwner(state: StateView, caller: Caller, projectId: str
 
 /** Builds the `forbidden` message, which lists the projects that the caller could choose as the owner. */
 function describeOwners(state: StateView, caller: Caller): string {
-  if (state.clusterVersion < ownedSchemas.since) return needsSystemAdmin;
+  if (state.clusterVersion < minVersionForOwnedSchemas) return needsSystemAdmin;
   const names: string[] = [];
   for (const { id, name } of visibleProjects(state, caller, undefined)) {
     if (names.length > maxListedNames) break;

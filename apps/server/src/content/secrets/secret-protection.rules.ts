@@ -6,7 +6,7 @@ import { protectionOf } from '../../access/projects/protection.rules';
 import type { Caller } from '../../common/caller';
 import { rejectionWithAdvice } from '../../common/problems/rejected';
 import type { Rejected } from '../../common/problems/rejected';
-import type { ApplyContext, VersionedFeature } from '../../storage/consensus/command';
+import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { findReferencingConfigs, findReferencingCandidates } from '../configs/secret-usage';
@@ -42,7 +42,7 @@ export const protectsSecrets = (state: StateView, projectId: string): boolean =>
   protectionOf(state, projectId)?.secrets === true;
 
 /** From this cluster version on, a kept value records the undo window of its rotation. */
-export const recordedUndoWindows = { since: 7 } as const satisfies VersionedFeature;
+export const minVersionForUndoWindows = 7;
 
 /** Returns for how many hours the last rotation of a protected secret can be undone without approval. */
 export type UndoWindow = (protection: ProtectionEntity, secret: SecretEntity, state: StateView) => number;

@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import { hasRestrictedToken } from '../../common/caller';
 import type { Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
-import type { ApplyContext, VersionedFeature } from '../../storage/consensus/command';
+import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { projects } from '../../access/projects/projects.table';
@@ -139,7 +139,7 @@ export const approvalsNeeded = (state: StateView, requiredRoles: readonly Pick<R
   Math.max(0, ...requiredRoles.map(({ projectId }) => protectionOf(state, projectId)?.approvals ?? 0));
 
 /** From this cluster version on, a change request is reviewed project by project. */
-export const approvalsByProject = { since: 4 } as const satisfies VersionedFeature;
+export const minVersionForApprovalsByProject = 4;
 
 /**
  * Returns the projects for which the caller may approve or reject. The caller needs the required role either in all
@@ -151,7 +151,8 @@ export function reviewableProjectsOf(
   requiredRoles: readonly RequiredRole[],
 ): readonly string[] {
   const callerRoles = requiredRoles.filter((requiredRole) => mayReviewAll(state, caller, [requiredRole]));
-  const mayReviewPart = state.clusterVersion >= approvalsByProject.since && approvalsNeeded(state, callerRoles) > 0;
+  const mayReviewPart =
+    state.clusterVersion >= minVersionForApprovalsByProject && approvalsNeeded(state, callerRoles) > 0;
   const hasAllRoles = callerRoles.length === requiredRoles.length;
   return hasAllRoles || mayReviewPart ? callerRoles.map(({ projectId }) => projectId) : [];
 }
@@ -166,7 +167,7 @@ export function requireReviewer(
   if (projectIds.length > 0) return projectIds;
   requireListedApprover(state, caller, requiredRoles);
   // Both paths reject. While older nodes may be present, the message must be the one that they produce.
-  if (state.clusterVersion < approvalsByProject.since) requireRoles(state, caller, requiredRoles);
+  if (state.clusterVersion < minVersionForApprovalsByProject) requireRoles(state, caller, requiredRoles);
   const role = requiredRoles.every((required) => required.role === 'admin')
     ? 'the admin role'
     : 'the role to make the changes';

@@ -6,12 +6,12 @@ import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { changeRequestsOf } from './change-request.rules';
 import { emergencyWrites } from './tables/change-request.table';
-import { valueChanges } from './temporary-values.rules';
+import { minVersionForValueChanges } from './temporary-values.rules';
 import type { OwnershipFields } from './value-ownership.rules';
 
 /** Returns whether the project has a pending scheduled change, and the cluster supports patches. */
 export function hasSchedules(state: StateView, projectId: string): boolean {
-  if (state.clusterVersion < valueChanges.since) return false;
+  if (state.clusterVersion < minVersionForValueChanges) return false;
   for (const changeRequest of changeRequestsOf(state, projectId))
     if (changeRequest.publishAt !== null && changeRequest.state !== 'published') return true;
   return false;

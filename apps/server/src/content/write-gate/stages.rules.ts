@@ -1,14 +1,3 @@
-import type { VersionedFeature } from '../../storage/consensus/command';
-
-/** Rollouts and safeguards need this cluster version. */
-export const stagedRollouts = { since: 4 } as const satisfies VersionedFeature;
-
-/** A change request can ignore signals from this cluster version on. */
-export const ignoringSignals = { since: 6 } as const satisfies VersionedFeature;
-
-/** Change requests and safeguards can have `requireWork` from this cluster version on. */
-export const requiringWork = { since: 8 } as const satisfies VersionedFeature;
-
 export interface Stage {
   /** The share of each app's instances that use the candidates. The last stage has 100. */
   readonly percent: number;

@@ -3,13 +3,12 @@
 // Those rows are in `temporaryValues`. Changes from before cluster version 4 own whole configs, in `temporaryChanges`.
 import { parseStored, findSecretReferences } from '@config-guardian/values';
 import type { ConfigName } from '../../common/config-name';
-import type { VersionedFeature } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import { changeRequests, temporaryChanges, temporaryValues } from './tables/change-request.table';
 import type { TemporaryValuesEntity } from './tables/temporary-values.entity';
 
 /** Patches, undos and the ownership of values need this cluster version. */
-export const valueChanges = { since: 4 } as const satisfies VersionedFeature;
+export const minVersionForValueChanges = 4;
 
 export const temporaryValuesOf = (
   state: StateView,

@@ -6,7 +6,6 @@ import { hash } from 'node:crypto';
 import type { ConfigName } from '../../common/config-name';
 import type { Caller } from '../../common/caller';
 import { Rejected, reject } from '../../common/problems/rejected';
-import type { VersionedFeature } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { ProtectionEntity } from '../../access/projects/protection.entity';
 import { defaultProtection, protectionOf } from '../../access/projects/protection.rules';
@@ -28,7 +27,7 @@ export type ChangeAuthorization = 'request' | 'emergency' | 'expiry' | 'secret' 
 type ConfigValue = { readonly schemaId: string; readonly content: string } | undefined;
 
 /** The restore of last good values needs this cluster version. */
-export const restoringLastGood = { since: 10 } as const satisfies VersionedFeature;
+export const minVersionForLastGoodValues = 10;
 
 export interface UndoFields {
   /** Set if the server computed this write as the exact reverse of the config's last change. */

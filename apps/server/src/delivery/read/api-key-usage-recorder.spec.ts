@@ -1,7 +1,7 @@
 import { aMachineWithMembers, asRoot } from '../../../../../test/support/access/members';
 import { aKeyUsage, aLogger } from '../../../../../test/support/delivery/key-usage';
 import { aConsensus } from '../../../../../test/support/storage/consensus';
-import { lastUsedOnOf, storingApiKeyUses } from '../../access/projects/api-key-use.rules';
+import { lastUsedOnOf, minVersionForApiKeyUses } from '../../access/projects/api-key-use.rules';
 import { createApiKey } from '../../access/projects/commands/create-api-key.command';
 import { recordApiKeyUse } from '../../access/projects/commands/record-api-key-use.command';
 import { Rejected } from '../../common/problems/rejected';
@@ -19,7 +19,7 @@ afterEach(() => jest.useRealTimers());
 
 function aNode() {
   const machine = aMachineWithMembers();
-  machine.state.clusterVersion = storingApiKeyUses.since;
+  machine.state.clusterVersion = minVersionForApiKeyUses;
   machine.run(createApiKey, { projectId: 'shop', name: 'orders', configs: null, hash: 'orders-key', hint: '' }, asRoot);
   const { consensus } = aConsensus(machine);
   const { logger, lines } = aLogger();
@@ -76,11 +76,11 @@ it('retries without another use while there is no leader, and then stores the da
 
 it('waits for the end of a rolling upgrade, and stops at shutdown', async () => {
   const { machine, usage, recorder, days, warnings } = aNode();
-  machine.state.clusterVersion = storingApiKeyUses.since - 1;
+  machine.state.clusterVersion = minVersionForApiKeyUses - 1;
   usage.record(defaultKey, '');
   await jest.advanceTimersByTimeAsync(minuteMs);
   expect([days(), warnings()]).toEqual([[undefined, undefined], []]);
-  machine.state.clusterVersion = storingApiKeyUses.since;
+  machine.state.clusterVersion = minVersionForApiKeyUses;
   await jest.advanceTimersByTimeAsync(minuteMs);
   usage.record(namedKey, '');
   recorder.onModuleDestroy();

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import { findApiKey, lastUsedOnOf, storingApiKeyUses, utcDayOf } from '../../access/projects/api-key-use.rules';
+import { findApiKey, lastUsedOnOf, minVersionForApiKeyUses, utcDayOf } from '../../access/projects/api-key-use.rules';
 import { recordApiKeyUse } from '../../access/projects/commands/record-api-key-use.command';
 import type { DayOfUse } from '../../access/projects/commands/record-api-key-use.command';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -64,7 +64,7 @@ export class ApiKeyUsageRecorder implements OnModuleInit, OnModuleDestroy {
     // A node that is still starting has served no key, and has no state to read.
     if (lastUses.length === 0) return [];
     const { state } = this.consensus;
-    if (state.clusterVersion < storingApiKeyUses.since) return [];
+    if (state.clusterVersion < minVersionForApiKeyUses) return [];
     return lastUses
       .map(({ apiKeyHash, usedAtMs }) => ({ hash: apiKeyHash, usedOn: utcDayOf(usedAtMs) }))
       .filter(({ hash, usedOn }) => usedOn > (lastUsedOnOf(state, hash) ?? ''))

@@ -1,6 +1,6 @@
 import type { Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
-import type { ApplyContext, VersionedFeature } from '../../storage/consensus/command';
+import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { environmentsOf } from '../../access/projects/environment.rules';
@@ -15,9 +15,6 @@ export interface V2Settings {
   readonly format?: WebhookFormat;
   readonly includeEnvironments?: boolean;
 }
-
-/** The cluster version that added the format for Microsoft Teams. */
-export const teamsFormat = { since: 6 } as const satisfies VersionedFeature;
 
 export function applyV2Settings(
   state: WritableState,

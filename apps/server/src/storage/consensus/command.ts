@@ -64,11 +64,6 @@ export interface Predecessor<Payload, Result extends CommandResult> {
   payload(payload: Payload): object;
 }
 
-/** The cluster version that introduced a feature, for its commands and for rules that `apply` reaches. */
-export interface VersionedFeature {
-  readonly since: number;
-}
-
 export interface CommandDefinition<Payload extends object = object, Result extends CommandResult = CommandResult> {
   /** `noun.verb`. Together with `version`, it identifies an encoding that never changes once released. */
   readonly type: string;

@@ -1,6 +1,6 @@
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
-import { findApiKey, storingApiKeyUses, utcDayOf } from '../api-key-use.rules';
+import { findApiKey, utcDayOf } from '../api-key-use.rules';
 import { apiKeyTracking, apiKeyUses } from '../projects.table';
 
 export interface DayOfUse {
@@ -13,7 +13,7 @@ export interface DayOfUse {
 export const recordApiKeyUse = defineCommand<{ readonly uses: readonly DayOfUse[] }, null>({
   type: 'api-key.record-use',
   version: 1,
-  ...storingApiKeyUses,
+  since: 10,
   requires: theSystem,
   isAudited: false,
   apply(state, { uses }, { atMs, index: modIndex }) {

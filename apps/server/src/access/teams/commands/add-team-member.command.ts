@@ -1,6 +1,6 @@
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
-import { isTeamMember, requireTeam, teamSupport } from '../../roles/team.rules';
+import { isTeamMember, requireTeam } from '../../roles/team.rules';
 import { teamMembers } from '../../roles/teams.table';
 import { requireUser } from '../../users/user.rules';
 import { systemAdmin } from '../../users/users.permissions';
@@ -17,7 +17,7 @@ export interface TeamMembership {
 export const addTeamMember = defineCommand<TeamMembership, { readonly teamName: string }>({
   type: 'team.add-member',
   version: 1,
-  ...teamSupport,
+  since: 8,
   requires: systemAdmin,
   apply(state, { teamId, userId }, { index: modIndex }) {
     const { name: teamName } = requireTeam(state, teamId);

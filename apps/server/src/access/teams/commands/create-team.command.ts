@@ -2,7 +2,6 @@ import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { stampCreation } from '../../../storage/consensus/stamp';
 import type { TeamEntity } from '../../roles/team.entity';
-import { teamSupport } from '../../roles/team.rules';
 import { teams } from '../../roles/teams.table';
 import { systemAdmin } from '../../users/users.permissions';
 
@@ -16,7 +15,7 @@ const foldCase = (name: string): string => name.normalize().toUpperCase().toLowe
 export const createTeam = defineCommand<CreateTeam, TeamEntity>({
   type: 'team.create',
   version: 1,
-  ...teamSupport,
+  since: 8,
   requires: systemAdmin,
   admit(state, { name }) {
     // `apply` rejects an equal name, and so records the attempt in the audit log.

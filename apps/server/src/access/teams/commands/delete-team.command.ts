@@ -5,7 +5,7 @@ import type { StateView } from '../../../storage/consensus/state/state';
 import { qualifiedNameOf } from '../../projects/project.rules';
 import { protections } from '../../projects/projects.table';
 import { listedTeamIdsOf } from '../../projects/protection.rules';
-import { requireTeam, teamSupport } from '../../roles/team.rules';
+import { requireTeam } from '../../roles/team.rules';
 import { teamRoles, teams } from '../../roles/teams.table';
 import { systemAdmin } from '../../users/users.permissions';
 
@@ -13,7 +13,7 @@ import { systemAdmin } from '../../users/users.permissions';
 export const deleteTeam = defineCommand<{ readonly teamId: string }, { readonly teamName: string }>({
   type: 'team.delete',
   version: 1,
-  ...teamSupport,
+  since: 8,
   requires: systemAdmin,
   apply(state, { teamId }) {
     const { name: teamName } = requireTeam(state, teamId);

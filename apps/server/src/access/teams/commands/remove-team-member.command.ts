@@ -1,5 +1,5 @@
 import { defineCommand } from '../../../storage/consensus/command';
-import { isTeamMember, requireTeam, teamSupport } from '../../roles/team.rules';
+import { isTeamMember, requireTeam } from '../../roles/team.rules';
 import { teamMembers } from '../../roles/teams.table';
 import { requireUser } from '../../users/user.rules';
 import { systemAdmin } from '../../users/users.permissions';
@@ -9,7 +9,7 @@ import type { TeamMembership } from './add-team-member.command';
 export const removeTeamMember = defineCommand<TeamMembership, { readonly teamName: string }>({
   type: 'team.remove-member',
   version: 1,
-  ...teamSupport,
+  since: 8,
   requires: systemAdmin,
   apply(state, { teamId, userId }) {
     const { name: teamName } = requireTeam(state, teamId);

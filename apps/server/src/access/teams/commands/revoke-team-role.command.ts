@@ -2,7 +2,7 @@ import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { environments } from '../../projects/projects.table';
 import { projectRole } from '../../roles/roles.permissions';
-import { requireTeam, teamSupport } from '../../roles/team.rules';
+import { requireTeam } from '../../roles/team.rules';
 import { teamRoles } from '../../roles/teams.table';
 
 export interface RevokeTeamRole {
@@ -14,7 +14,7 @@ export interface RevokeTeamRole {
 export const revokeTeamRole = defineCommand<RevokeTeamRole, { readonly teamName: string }>({
   type: 'team-role.revoke',
   version: 1,
-  ...teamSupport,
+  since: 8,
   requires: projectRole('admin'),
   allowsApiTokens: 'manage',
   apply(state, { projectId, teamId }) {

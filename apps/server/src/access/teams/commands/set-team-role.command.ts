@@ -9,7 +9,7 @@ import { environmentsOf } from '../../projects/environment.rules';
 import type { RoleName } from '../../roles/role.entity';
 import { isProjectAdmin, projectRole } from '../../roles/roles.permissions';
 import type { TeamRoleEntity } from '../../roles/team.entity';
-import { requireTeam, teamSupport } from '../../roles/team.rules';
+import { requireTeam } from '../../roles/team.rules';
 import { teamRoles } from '../../roles/teams.table';
 
 /** Limited because the list of a project's team roles is not paginated. */
@@ -31,7 +31,7 @@ export type TeamRoleView = Pick<TeamRoleEntity, keyof TeamRoleEntity> & { readon
 export const setTeamRole = defineCommand<SetTeamRole, TeamRoleView>({
   type: 'team-role.set',
   version: 1,
-  ...teamSupport,
+  since: 8,
   requires: projectRole('admin'),
   allowsApiTokens: 'manage',
   apply(state, { projectId, teamId, role, mode }, context) {

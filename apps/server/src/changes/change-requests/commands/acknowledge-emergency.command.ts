@@ -1,3 +1,6 @@
+// An emergency change is published without approval. Its change request stays open until another editor acknowledges
+// it. The command type, the event type and the audit summary use older words for that act, which are stored and cannot
+// change. `released-messages.ts` rewords the rejections.
 import {
   approvalScopesOf,
   closeChangeRequest,
@@ -14,11 +17,7 @@ import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { anyUser, requireActor } from '../../../access/users/users.permissions';
-import {
-  acknowledgeableProjectsOf,
-  acknowledgementsByProject,
-  unacknowledgedProjectsOf,
-} from '../rules/acknowledgement.rules';
+import { acknowledgeableProjectsOf, unacknowledgedProjectsOf } from '../rules/acknowledgement.rules';
 import type { ChangeRequestResult } from '../rules/write-change-request.rules';
 import { changeRequestAuditNote, resultOf } from '../rules/write-change-request.rules';
 
@@ -27,7 +26,9 @@ interface Acknowledgement {
   readonly note: string | null;
 }
 
-/** Records that another user has reviewed an emergency change, and closes its change request. */
+const acknowledgedEventType = 'seen';
+
+/** Acknowledges the change for all of its projects together, and closes its change request. */
 export const acknowledgeEmergency = defineCommand<Acknowledgement, ChangeRequestResult>({
   type: 'request.confirm',
   version: 1,
@@ -40,18 +41,18 @@ export const acknowledgeEmergency = defineCommand<Acknowledgement, ChangeRequest
       reject('forbidden', 'This needs the role editor in each of its projects.');
     requireListedApprover(state, context, requiredRoles);
     const result = resultOf(state, changeRequest);
-    recordEvent(state, changeRequest, requiredRoles, { type: 'seen', note }, context);
+    recordEvent(state, changeRequest, requiredRoles, { type: acknowledgedEventType, note }, context);
     closeChangeRequest(state, changeRequest, 'published', context);
     return result;
   },
   audit: ({ requestId }, result) => changeRequestAuditNote('confirm emergency', requestId, result),
 });
 
-/** Acknowledges the change for the projects that the user may review. The last project closes the change request. */
+/** Acknowledges the change for the projects in which the user may do so. The last project closes the change request. */
 export const acknowledgeEmergencyV2 = defineCommand<Acknowledgement, ChangeRequestResult>({
   ...acknowledgeEmergency,
   version: 2,
-  since: acknowledgementsByProject.since,
+  since: 7,
   apply(state, { requestId, note }, context) {
     const changeRequest = requireEmergencyOfOtherUser(state, context, requestId);
     const projects = acknowledgeableProjectsOf(state, context, changeRequest);
@@ -64,12 +65,13 @@ export const acknowledgeEmergencyV2 = defineCommand<Acknowledgement, ChangeReque
     }
 
     const { id: userId } = requireActor(state, context);
-    const scopes = approvalScopesOf(changeRequest);
-    const scope = [...(scopes[userId] ?? []), ...projects.map(({ projectId }) => projectId)];
-    const approvalScopes = JSON.stringify({ ...scopes, [userId]: scope });
+    // An emergency change has no approvals, so `approvalScopes` holds the projects that each user has acknowledged.
+    const projectIdsByUser = approvalScopesOf(changeRequest);
+    const projectIds = [...(projectIdsByUser[userId] ?? []), ...projects.map(({ projectId }) => projectId)];
+    const approvalScopes = JSON.stringify({ ...projectIdsByUser, [userId]: projectIds });
     const acknowledged = { ...changeRequest, approvalScopes, modIndex: context.index };
     const result = resultOf(state, acknowledged);
-    recordEvent(state, acknowledged, projects, { type: 'seen', note }, context);
+    recordEvent(state, acknowledged, projects, { type: acknowledgedEventType, note }, context);
     if (unacknowledgedProjectsOf(state, acknowledged).length > 0) state.of(changeRequests).put(acknowledged);
     else closeChangeRequest(state, acknowledged, 'published', context);
     return result;

@@ -7,7 +7,7 @@ import {
   recordEvent,
   requiredRolesOf,
   requireReviewer,
-  approvalsByProject,
+  minVersionForApprovalsByProject,
   approvalScopesOf,
   hasApproved,
   projectApprovalsOf,
@@ -50,7 +50,7 @@ export const approveChangeRequest = defineCommand<ReviewChangeRequest, ChangeReq
     const approvals = joinIds([...approversOf(changeRequest), actorId]);
     // Newer cluster versions also record the projects that each approval counts for.
     const approvalScopes = JSON.stringify({ ...approvalScopesOf(changeRequest), [actorId]: projectIds });
-    const scopes = state.clusterVersion >= approvalsByProject.since ? { approvalScopes } : {};
+    const scopes = state.clusterVersion >= minVersionForApprovalsByProject ? { approvalScopes } : {};
     const approved = state.of(changeRequests).put({ ...changeRequest, approvals, ...scopes, modIndex });
     recordEvent(state, approved, requiredRoles, { type: 'approved', note }, context);
     // With `publishOnApproval`, the approver's node publishes next. If that node stops, this timer makes the leader do it.

@@ -3,8 +3,6 @@ import { enforceServedSize } from '../../../content/configs/copies/served-size.r
 import { defineCommand } from '../../../storage/consensus/command';
 import { anyUser } from '../../../access/users/users.permissions';
 import { recordEvent, requiredRolesOf, requireChangeRequest } from '../../../content/write-gate/change-request.rules';
-import { ignoringSignals, requiringWork } from '../../../content/write-gate/stages.rules';
-import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
 import { requireNoRotation } from '../rules/rotation.rules';
 import {
   changeRequestAuditNote,
@@ -39,13 +37,13 @@ export const editChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
 });
 
 /** Like version 1, but the payload may have patches, `reverts` and `publishOnApproval`. */
-export const editChangeRequestV2 = defineCommand({ ...editChangeRequest, version: 2, since: valueChanges.since });
+export const editChangeRequestV2 = defineCommand({ ...editChangeRequest, version: 2, since: 4 });
 
 /** Like version 2, but the payload may have `ignore`. */
-export const editChangeRequestV3 = defineCommand({ ...editChangeRequestV2, version: 3, since: ignoringSignals.since });
+export const editChangeRequestV3 = defineCommand({ ...editChangeRequestV2, version: 3, since: 6 });
 
 /** Like version 3, but the payload may have `requireWork`. */
-export const editChangeRequestV4 = defineCommand({ ...editChangeRequestV3, version: 4, since: requiringWork.since });
+export const editChangeRequestV4 = defineCommand({ ...editChangeRequestV3, version: 4, since: 8 });
 
 export interface ExpectedHash {
   /** The hash that the edit is based on, which keeps concurrent edits from overwriting each other. */

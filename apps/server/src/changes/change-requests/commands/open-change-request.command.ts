@@ -6,8 +6,6 @@ import { anyUser } from '../../../access/users/users.permissions';
 import { findSuperseded, requireReopenable } from '../rules/author-access.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { closeChangeRequest, recordEvent, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
-import { ignoringSignals, requiringWork } from '../../../content/write-gate/stages.rules';
-import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
 import { changeRequestAuditNote, resultOf, writeChangeRequest } from '../rules/write-change-request.rules';
 import type { ChangeRequestResult, ChangeRequestInput } from '../rules/write-change-request.rules';
 
@@ -43,7 +41,7 @@ export interface Reopening {
 export const openChangeRequestV2 = defineCommand<ChangeRequestInput & Reopening, ChangeRequestResult>({
   ...openChangeRequest,
   version: 2,
-  since: valueChanges.since,
+  since: 4,
   apply(state, { reopens, ...payload }, context) {
     if (reopens) {
       const original = requireReopenable(state, context, reopens.requestId, reopens.hash);
@@ -54,10 +52,10 @@ export const openChangeRequestV2 = defineCommand<ChangeRequestInput & Reopening,
 });
 
 /** Like version 2, but the payload may have `ignore`. */
-export const openChangeRequestV3 = defineCommand({ ...openChangeRequestV2, version: 3, since: ignoringSignals.since });
+export const openChangeRequestV3 = defineCommand({ ...openChangeRequestV2, version: 3, since: 6 });
 
 /** Like version 3, but the payload may have `requireWork`. */
-export const openChangeRequestV4 = defineCommand({ ...openChangeRequestV3, version: 4, since: requiringWork.since });
+export const openChangeRequestV4 = defineCommand({ ...openChangeRequestV3, version: 4, since: 8 });
 
 /** Like version 4, but the payload may have `isRollback`, and its items `lastGoodUntil`. */
 export const openChangeRequestV5 = defineCommand<ChangeRequestInput & Reopening, ChangeRequestResult>({

@@ -1,4 +1,3 @@
-import { extendedProtection } from '../../../access/projects/protection.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import type { Caller } from '../../../common/caller';
 import { reject } from '../../../common/problems/rejected';
@@ -10,7 +9,6 @@ import type { RequestOptions } from '../../../content/write-gate/change-intent.r
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
 import { uneditableRequestRow, recordEvent } from '../../../content/write-gate/change-request.rules';
 import { findIgnoredReadsRejection } from '../../../content/write-gate/safeguards.rules';
-import { requiringWork } from '../../../content/write-gate/stages.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { defineCommand } from '../../../storage/consensus/command';
@@ -46,7 +44,7 @@ export const findReplacedRotations = (
 export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
   type: 'request.open-rotation',
   version: 1,
-  since: extendedProtection.since,
+  since: 6,
   requires: projectRole('editor'),
   allowsApiTokens: true,
   apply(state, payload, context) {
@@ -79,4 +77,4 @@ export const openRotation = defineCommand<OpenRotation, ChangeRequestResult>({
 });
 
 /** Like version 1, but the payload may have `requireWork`. */
-export const openRotationV2 = defineCommand({ ...openRotation, version: 2, since: requiringWork.since });
+export const openRotationV2 = defineCommand({ ...openRotation, version: 2, since: 8 });

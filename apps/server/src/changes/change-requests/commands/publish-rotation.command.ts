@@ -1,28 +1,25 @@
-import { extendedProtection } from '../../../access/projects/protection.rules';
 import { anyUser } from '../../../access/users/users.permissions';
 import type { PutSecret, WrittenSecret } from '../../../content/secrets/commands/put-secret.command';
 import { writeSecret, putSecret } from '../../../content/secrets/commands/put-secret.command';
 import type { Repeatable } from '../../../content/secrets/commands/repeat-secret.command';
-import {
-  keepCurrentValue,
-  repeatSecret,
-  repeatingSecrets,
-  toRotation,
-} from '../../../content/secrets/commands/repeat-secret.command';
+import { keepCurrentValue, repeatSecret, toRotation } from '../../../content/secrets/commands/repeat-secret.command';
 import { defineCommand } from '../../../storage/consensus/command';
 import { recordPublished } from '../../changesets/publication.rules';
 import { requireNoStages, requirePublishableRotation } from '../rules/rotation.rules';
 
-/** The proposer has encrypted the pending value for the secret's next version. */
+/** The proposer has encrypted the change request's value again, for the secret's next version. */
 export interface PublishRotation extends PutSecret {
   readonly requestId: string;
 }
 
-/** It is a version of `secret.put`, because webhooks and the history find rotations by that type. */
+/**
+ * Publishes a change request that rotates a secret. It is a version of `secret.put`, because webhooks and the history
+ * find rotations by that type.
+ */
 export const publishRotation = defineCommand<PublishRotation, WrittenSecret>({
   type: 'secret.put',
   version: 4,
-  ...extendedProtection,
+  since: 6,
   requires: anyUser,
   allowsApiTokens: true,
   apply(state, payload, context) {
@@ -41,7 +38,7 @@ export const publishRotation = defineCommand<PublishRotation, WrittenSecret>({
 export const publishRepeatedRotation = defineCommand<PublishRotation & Repeatable, WrittenSecret>({
   type: repeatSecret.type,
   version: 2,
-  ...repeatingSecrets,
+  since: 10,
   before: { command: publishRotation, payload: toRotation },
   requires: anyUser,
   allowsApiTokens: true,

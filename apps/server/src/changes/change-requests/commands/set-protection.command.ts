@@ -4,12 +4,7 @@ import type { ApplyContext } from '../../../storage/consensus/command';
 import { stampChange, stampCreation } from '../../../storage/consensus/stamp';
 import type { ProtectionEntity } from '../../../access/projects/protection.entity';
 import type { Protection } from '../../../access/projects/protection.rules';
-import {
-  isWeaker,
-  protectionOf,
-  extendedProtection,
-  listedApproversOf,
-} from '../../../access/projects/protection.rules';
+import { isWeaker, protectionOf, listedApproversOf } from '../../../access/projects/protection.rules';
 import { protections } from '../../../access/projects/projects.table';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { requireActor } from '../../../access/users/users.permissions';
@@ -47,7 +42,7 @@ export interface SetProtectionV2 extends SetProtection {
 export const setProtectionV2 = defineCommand<SetProtectionV2, ProtectionEntity>({
   ...setProtection,
   version: 2,
-  since: extendedProtection.since,
+  since: 6,
   apply(state, { secrets, approvers, ...settings }, context) {
     // An omitted setting gets no field, so it keeps its value. A cleared one is stored as null.
     const changed: { secrets?: true | null; approvers?: string | null } = {};

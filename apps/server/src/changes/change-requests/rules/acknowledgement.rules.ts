@@ -2,11 +2,10 @@ import type { Caller } from '../../../common/caller';
 import { isAcknowledgedIn, mayReviewAll, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
 import type { RequiredRole } from '../../../content/write-gate/change-request.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import type { VersionedFeature } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 
 /** From this cluster version on, an emergency change is acknowledged project by project. */
-export const acknowledgementsByProject = { since: 7 } as const satisfies VersionedFeature;
+export const minVersionForAcknowledgementsByProject = 7;
 
 export const unacknowledgedProjectsOf = (state: StateView, emergency: ChangeRequestEntity): readonly RequiredRole[] =>
   requiredRolesOf(state, emergency).filter(({ projectId }) => !isAcknowledgedIn(emergency, projectId));
@@ -25,7 +24,7 @@ export function acknowledgeableProjectsOf(
 
 export function mayAcknowledge(state: StateView, caller: Caller, changeRequest: ChangeRequestEntity): boolean {
   if (changeRequest.emergency === null || changeRequest.createdBy === caller.actorId || caller.token) return false;
-  if (state.clusterVersion < acknowledgementsByProject.since)
+  if (state.clusterVersion < minVersionForAcknowledgementsByProject)
     return mayReviewAll(state, caller, requiredRolesOf(state, changeRequest));
   return acknowledgeableProjectsOf(state, caller, changeRequest).length > 0;
 }

@@ -17,7 +17,7 @@ import { changeRequestItems } from './change-request-items.table';
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import {
-  approvalsByProject,
+  minVersionForApprovalsByProject,
   authorsOf,
   maxChangeRequests,
   requiredRolesOf,
@@ -122,7 +122,7 @@ export function writeChangeRequest(
   // Replace the rows of the other projects. Newer cluster versions also remove the rows of deleted projects, so that
   // restoring a project does not add it to the change request again.
   const projectRows =
-    state.clusterVersion >= approvalsByProject.since
+    state.clusterVersion >= minVersionForApprovalsByProject
       ? state.withDeleted(changeRequestProjects)
       : state.of(changeRequestProjects);
   for (const row of [...projectRows.list('byRequest', [id])]) state.of(changeRequestProjects).delete(row.projectId, id);

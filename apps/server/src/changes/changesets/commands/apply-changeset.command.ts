@@ -5,8 +5,6 @@ import { itemFieldsOf } from '../../../content/write-gate/change-intent.rules';
 import type { IntentFields } from '../../../content/write-gate/change-intent.rules';
 import { recordEmergencyWrite } from '../../../content/write-gate/emergency-writes.rules';
 import type { AuthorizedContext } from '../../../content/write-gate/enforce-protection.rules';
-import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
-import { restoringLastGood } from '../../../content/write-gate/write-policy.rules';
 import { bundleConfigEvents } from '../../../content/configs/bundle-events.rules';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
@@ -103,7 +101,7 @@ export const applyChangesetV2 = defineCommand<ApplyChangeset, AppliedChangeset>(
 export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
   ...applyChangesetV2,
   version: 4,
-  since: valueChanges.since,
+  since: 4,
   apply(state, payload, context) {
     const authorization = authorizeChangeset(state, payload, context, { ownership: 'values' });
     // An environment's item may refer to the version that another item is about to create in the base project.
@@ -124,7 +122,7 @@ export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
 export const restoreLastGood = defineCommand<ApplyChangeset, AppliedChangeset>({
   ...applyChangeset,
   version: 7,
-  since: restoringLastGood.since,
+  since: 10,
   admit: (state, { items }) => enforceComparisonLimit(state, items, 'undo'),
   isExemptFromBudget: () => true,
   audit(payload, result) {
@@ -165,7 +163,7 @@ export interface ExpireValues extends ExpireChanges {
 export const expireChanges = defineCommand<ExpireValues, AppliedChangeset>({
   ...applyChangesetV1,
   version: 5,
-  since: valueChanges.since,
+  since: 4,
   requires: theSystem,
   apply(state, payload, context) {
     const changeRequest = requireExpired(state, payload.ends, context);

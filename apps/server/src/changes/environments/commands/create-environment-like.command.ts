@@ -5,13 +5,7 @@ import { projectRole } from '../../../access/roles/roles.permissions';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import type { Inheritance, ProjectCopy } from '../project-copy.rules';
-import {
-  copySettings,
-  creatingLike,
-  inheritingSettings,
-  inheritSettings,
-  withInheritance,
-} from '../project-copy.rules';
+import { copySettings, inheritSettings, withInheritance } from '../project-copy.rules';
 import type { CreateEnvironment } from './create-environment.command';
 import { addEnvironment } from './create-environment.command';
 
@@ -24,7 +18,7 @@ export interface CreateEnvironmentLike extends CreateEnvironment {
 export const createEnvironmentLike = defineCommand<CreateEnvironmentLike, ProjectCopy>({
   type: 'environment.create-like',
   version: 1,
-  ...creatingLike,
+  since: 8,
   requires: projectRole('admin'),
   allowsApiTokens: true,
   admit: (state, { projectId, name }) => requireUnambiguousName(state, { parentId: projectId, name }),
@@ -49,7 +43,7 @@ export const createEnvironmentLike = defineCommand<CreateEnvironmentLike, Projec
 export const createEnvironmentLikeV2 = defineCommand<CreateEnvironmentLike & Inheritance, ProjectCopy>({
   ...createEnvironmentLike,
   version: 2,
-  ...inheritingSettings,
+  since: 10,
   apply(state, payload, context) {
     const copy = createEnvironmentLike.apply(state, payload, context);
     inheritSettings(state, payload, copy.project.id, context);

@@ -16,7 +16,7 @@ import { apiKeys, environments, projects } from '../../../access/projects/projec
 import { requireUnambiguousName } from '../../../access/projects/project-names';
 import { copyRoles } from '../../../access/roles/copy-roles.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
-import { inheritingSettings, inheritSettings, withInheritance } from '../project-copy.rules';
+import { inheritSettings, withInheritance } from '../project-copy.rules';
 import type { Inheritance } from '../project-copy.rules';
 
 export interface CreateEnvironment {
@@ -52,7 +52,7 @@ export const createEnvironment = defineCommand<CreateEnvironment, ProjectRow>({
 export const createEnvironmentV2 = defineCommand<CreateEnvironment & Inheritance, ProjectRow>({
   ...createEnvironment,
   version: 2,
-  ...inheritingSettings,
+  since: 10,
   apply(state, payload, context) {
     const project = createEnvironment.apply(state, payload, context);
     inheritSettings(state, payload, project.id, context);

@@ -11,7 +11,7 @@ import type { ApplyContext } from '../../../storage/consensus/command';
 import { defineCommand } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import type { CopiedEnvironment, ProjectCopy } from '../project-copy.rules';
-import { copySettings, creatingLike, projectCopier } from '../project-copy.rules';
+import { copySettings, projectCopier } from '../project-copy.rules';
 import { addEnvironment } from './create-environment.command';
 
 /** Bounds the time that `apply` takes, which grows with the number of environments times the number of members. */
@@ -38,7 +38,7 @@ export interface CreateProjectLike {
 export const createProjectLike = defineCommand<CreateProjectLike, ProjectCopy>({
   type: 'project.create-like',
   version: 1,
-  ...creatingLike,
+  since: 8,
   requires: projectCopier,
   allowsApiTokens: 'manage',
   admit(state, { projectId, name, environments }) {

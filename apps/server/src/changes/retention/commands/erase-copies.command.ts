@@ -1,7 +1,7 @@
 import { projects } from '../../../access/projects/projects.table';
 import { reject } from '../../../common/problems/rejected';
 import { versionsErased } from '../../../content/configs/config.events';
-import { describeProject, sharedConfigs } from '../../../content/configs/copies/copy.rules';
+import { describeProject } from '../../../content/configs/copies/copy.rules';
 import { defineCommand } from '../../../storage/consensus/command';
 import type { ApplyContext } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
@@ -30,7 +30,7 @@ const maxCopiedRanges = 2_000;
 export const eraseVersionsAndCopies = defineCommand<EraseVersionsAndCopies, null>({
   ...eraseVersions,
   version: 2,
-  ...sharedConfigs,
+  since: 8,
   admit(_state, { copiedVersions = [] }) {
     const count = copiedVersions.reduce((sum, { versions }) => sum + toRanges(versions).length, 0);
     if (count > maxCopiedRanges)

@@ -11,7 +11,6 @@ import { systemAdmin } from '../../../access/users/users.permissions';
 import {
   activeRequestsOf,
   dependenciesInState,
-  historyRetention,
   isCheckOutdated,
   removeContents,
   undoWindowOf,
@@ -49,7 +48,7 @@ function requireUnused(versions: readonly number[], dependencies: readonly Depen
 export const eraseVersions = defineCommand<EraseVersions, null>({
   type: 'config.erase',
   version: 1,
-  ...historyRetention,
+  since: 4,
   requires: systemAdmin,
   apply(state, payload, { index, at }) {
     const { projectId, key, versions } = payload;

@@ -6,7 +6,7 @@ import { includesVersion } from '../../../content/configs/removed-versions.rules
 import type { VersionRange } from '../../../content/configs/removed-versions.rules';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
-import { dependenciesInState, historyRetention, isCheckOutdated, removeContents } from '../retention.rules';
+import { dependenciesInState, isCheckOutdated, removeContents } from '../retention.rules';
 import type { CheckedRemoval } from '../retention.rules';
 import { retentionPolicies } from '../retention.table';
 
@@ -28,7 +28,7 @@ export function lastPrunableVersion(state: StateView, config: ConfigName, keptCo
 export const pruneVersions = defineCommand<PruneVersions, { readonly isPruned: boolean }>({
   type: 'retention.prune',
   version: 1,
-  ...historyRetention,
+  since: 4,
   requires: theSystem,
   isAudited: false,
   apply(state, payload, { index, at }) {

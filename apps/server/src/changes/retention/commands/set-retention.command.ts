@@ -1,7 +1,6 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import { requireProject } from '../../../access/projects/project.rules';
 import { systemAdmin } from '../../../access/users/users.permissions';
-import { historyRetention } from '../retention.rules';
 import { retentionPolicies } from '../retention.table';
 
 export interface SetRetention {
@@ -13,7 +12,7 @@ export interface SetRetention {
 export const setRetention = defineCommand<SetRetention, null>({
   type: 'retention.set',
   version: 1,
-  ...historyRetention,
+  since: 4,
   requires: systemAdmin,
   apply(state, { projectId, policy }, { index: modIndex }) {
     requireProject(state, projectId);

@@ -6,7 +6,6 @@ import { findProjectLabel } from '../../../access/projects/project.rules';
 import type { ConfigName } from '../../../common/config-name';
 import { listNames } from '../../../common/problems/list-names';
 import { reject } from '../../../common/problems/rejected';
-import type { VersionedFeature } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 import type { TableView } from '../../../storage/consensus/state/table-view';
 import { temporaryChanges } from '../../write-gate/tables/change-request.table';
@@ -15,9 +14,6 @@ import type { ConfigShareEntity } from '../tables/config-share.entity';
 import type { ConfigEntity } from '../tables/config.entity';
 import { configs, configShares } from '../tables/configs.table';
 import type { ConfigSourceDto, ProjectLabelDto } from './config-source.dto';
-
-/** Shares and links need this cluster version. */
-export const sharedConfigs = { since: 8 } as const satisfies VersionedFeature;
 
 /** The columns that mark a config or a revision as a copy. */
 export type SourceColumns = Pick<ConfigEntity, 'sourceProjectId' | 'sourceVersion'>;

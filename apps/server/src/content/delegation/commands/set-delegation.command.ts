@@ -1,7 +1,7 @@
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import type { Delegation } from '../../../access/projects/delegation.rules';
-import { delegationOf, delegationSupport, saveDelegation } from '../../../access/projects/delegation.rules';
+import { delegationOf, saveDelegation } from '../../../access/projects/delegation.rules';
 import { environmentOf } from '../../../access/projects/environment.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { requireActor } from '../../../access/users/users.permissions';
@@ -15,7 +15,7 @@ export interface SetDelegation extends Partial<Delegation> {
 export const setDelegation = defineCommand<SetDelegation, Delegation>({
   type: 'delegation.set',
   version: 1,
-  ...delegationSupport,
+  since: 8,
   requires: projectRole('admin'),
   allowsApiTokens: 'manage',
   // It can add one small schema, once for the whole cluster.

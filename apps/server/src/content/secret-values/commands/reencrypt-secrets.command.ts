@@ -1,4 +1,3 @@
-import { extendedProtection } from '../../../access/projects/protection.rules';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import type { AuditNote } from '../../../storage/consensus/command';
 import type { SecretIdentity } from '../encrypted-secrets';
@@ -61,7 +60,7 @@ export interface ReencryptAllSecrets {
 export const reencryptAllSecrets = defineCommand<ReencryptAllSecrets, { readonly count: number }>({
   type: 'secret.reseal',
   version: 3,
-  ...extendedProtection,
+  since: 6,
   requires: theSystem,
   apply(state, { items }, context) {
     const versions = items.filter((item) => 'version' in item);

@@ -1,4 +1,4 @@
-import { extendedProtection, protectionOf } from '../../../access/projects/protection.rules';
+import { protectionOf } from '../../../access/projects/protection.rules';
 import { reject } from '../../../common/problems/rejected';
 import type { ConfigEntity } from '../../configs/tables/config.entity';
 import { bundleConfigEvents } from '../../configs/bundle-events.rules';
@@ -25,7 +25,7 @@ import { candidates } from '../../write-gate/tables/rollouts.table';
 import { secretPut } from '../../secret-values/secret.events';
 import { withSecretVersion } from '../../secret-values/secret.rules';
 import { keptSecrets, secrets, pendingSecrets } from '../../secret-values/secrets.table';
-import { enforceSecretProtection, recordedUndoWindows } from '../secret-protection.rules';
+import { enforceSecretProtection, minVersionForUndoWindows } from '../secret-protection.rules';
 
 export interface SecretName {
   readonly projectId: string;
@@ -105,7 +105,7 @@ function keepValue(
   const expiresAt = new Date(context.atMs + keepForMs).toISOString();
   const kept = { projectId, name, version, sealed, expiresAt, modIndex: context.index };
   const protection = protectionOf(state, projectId);
-  const recordsWindow = protection?.secrets && state.clusterVersion >= recordedUndoWindows.since;
+  const recordsWindow = protection?.secrets && state.clusterVersion >= minVersionForUndoWindows;
   state.of(keptSecrets).put(recordsWindow ? { ...kept, undoHours: protection.undoHours } : kept);
 }
 
@@ -144,7 +144,7 @@ export const putSecretKeepingPrevious: typeof putSecret = defineCommand({
 export const putSecretV3: typeof putSecret = defineCommand({
   ...putSecret,
   version: 3,
-  ...extendedProtection,
+  since: 6,
 });
 
 /** Rejects unless the current version is the expected one. A deleted secret counts as version 0. */

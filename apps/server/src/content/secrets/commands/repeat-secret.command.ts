@@ -16,12 +16,10 @@ export interface Repeatable {
   readonly repetition?: { readonly hasKeptValue: boolean };
 }
 
-export const repeatingSecrets = { since: 10 } as const;
-
 export const repeatSecret = defineCommand<DirectSecretWrite & Repeatable, WrittenSecret>({
   type: 'secret.repeat',
   version: 1,
-  ...repeatingSecrets,
+  since: 10,
   before: { command: putSecretV3, payload: (payload) => ({ ...toRotation(payload), keepPrevious: false }) },
   requires: projectRole('editor'),
   allowsApiTokens: true,

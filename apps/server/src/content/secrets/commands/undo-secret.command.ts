@@ -1,10 +1,9 @@
-import { extendedProtection } from '../../../access/projects/protection.rules';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { keptValueOf } from '../../secret-values/secret.rules';
 import { keptSecrets } from '../../secret-values/secrets.table';
 import { withIntent } from '../../write-gate/change-intent.rules';
-import { enforceSecretProtection, recordedUndoWindows, undoHoursOfRotation } from '../secret-protection.rules';
+import { enforceSecretProtection, undoHoursOfRotation } from '../secret-protection.rules';
 import type { UndoWindow } from '../secret-protection.rules';
 import { putSecret, writeSecret } from './put-secret.command';
 
@@ -34,14 +33,14 @@ export const undoSecret: typeof putSecret = defineCommand({
 export const undoSecretInEmergency: typeof putSecret = defineCommand({
   ...undoSecret,
   version: 2,
-  ...extendedProtection,
+  since: 6,
 });
 
 /** Like version 2, but a rotation from before the protection has no undo window. */
 export const undoSecretV3: typeof putSecret = defineCommand({
   ...undoSecret,
   version: 3,
-  since: recordedUndoWindows.since,
+  since: 7,
   apply: applyUndoWithin(undoHoursOfRotation),
 });
 

@@ -6,7 +6,7 @@ import type { StateView } from '../../../storage/consensus/state/state';
 import { storeBaseVersion } from '../../configs/config-base.rules';
 import { configSubject, requireConfig } from '../../configs/config.rules';
 import { enforceLinkLimits } from '../../configs/copies/copy-limits.rules';
-import { copyOfShare, describeProject, requirePermanent, sharedConfigs } from '../../configs/copies/copy.rules';
+import { copyOfShare, describeProject, requirePermanent } from '../../configs/copies/copy.rules';
 import { enforceServedSizeOfLink } from '../../configs/copies/served-size.rules';
 import { putCopy } from '../../configs/copies/write-copies.rules';
 import type { ConfigEntity } from '../../configs/tables/config.entity';
@@ -31,7 +31,7 @@ export interface LinkConfig extends ConfigName {
 export const linkConfig = defineCommand<LinkConfig, ShareResult>({
   type: 'link.create',
   version: 1,
-  ...sharedConfigs,
+  since: 8,
   requires: projectRole('admin'),
   admit(state, { projectId, key, sourceProjectId }) {
     const share = state.of(configShares).get(sourceProjectId, key, projectId);

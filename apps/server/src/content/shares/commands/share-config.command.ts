@@ -3,7 +3,7 @@ import { projectRole } from '../../../access/roles/roles.permissions';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { configSubject, requireConfig } from '../../configs/config.rules';
-import { describeProject, requirePermanent, sharedConfigs } from '../../configs/copies/copy.rules';
+import { describeProject, requirePermanent } from '../../configs/copies/copy.rules';
 import { configShares } from '../../configs/tables/configs.table';
 import { recordInOtherProject } from '../share.rules';
 import type { ShareName, ShareResult } from '../share.rules';
@@ -12,7 +12,7 @@ import type { ShareName, ShareResult } from '../share.rules';
 export const shareConfig = defineCommand<ShareName, ShareResult>({
   type: 'share.create',
   version: 1,
-  ...sharedConfigs,
+  since: 8,
   requires: projectRole('admin'),
   apply(state, { projectId, key, consumerId }, context) {
     const config = requireConfig(state, projectId, key);

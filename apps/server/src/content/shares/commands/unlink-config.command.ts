@@ -6,7 +6,7 @@ import { defineCommand } from '../../../storage/consensus/command';
 import type { ApplyContext } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { configSubject } from '../../configs/config.rules';
-import { describeProject, findCopy, sharedConfigs } from '../../configs/copies/copy.rules';
+import { describeProject, findCopy } from '../../configs/copies/copy.rules';
 import { deleteCopy } from '../../configs/copies/write-copies.rules';
 import { withIntent } from '../../write-gate/change-intent.rules';
 import type { Emergency } from '../../write-gate/change-intent.rules';
@@ -23,7 +23,7 @@ export interface UnlinkConfig extends ConfigName {
 export const unlinkConfig = defineCommand<UnlinkConfig, ShareResult>({
   type: 'link.delete',
   version: 1,
-  ...sharedConfigs,
+  since: 8,
   requires: projectRole('admin'),
   apply(state, payload, context) {
     const copy = findCopy(state, payload);

@@ -3,7 +3,7 @@ import { projectRole } from '../../../access/roles/roles.permissions';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { configSubject } from '../../configs/config.rules';
-import { copyOfShare, describeProject, sharedConfigs } from '../../configs/copies/copy.rules';
+import { copyOfShare, describeProject } from '../../configs/copies/copy.rules';
 import { deleteCopy } from '../../configs/copies/write-copies.rules';
 import { configShares } from '../../configs/tables/configs.table';
 import { recordInOtherProject, requireShare } from '../share.rules';
@@ -13,7 +13,7 @@ import type { ShareName, ShareResult } from '../share.rules';
 export const unshareConfig = defineCommand<ShareName, ShareResult>({
   type: 'share.delete',
   version: 1,
-  ...sharedConfigs,
+  since: 8,
   requires: projectRole('admin'),
   apply(state, payload, context) {
     const { projectId, key, consumerId } = payload;

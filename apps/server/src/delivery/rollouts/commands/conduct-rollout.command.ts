@@ -8,7 +8,6 @@ import {
 import { closeIfUndone, recordPublished } from '../../../changes/changesets/publication.rules';
 import { reject } from '../../../common/problems/rejected';
 import { activeRolloutOf, saveRollout } from '../../../content/write-gate/rollout.rules';
-import { stagedRollouts } from '../../../content/write-gate/stages.rules';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import type { InstanceName } from '../../judging/process.rules';
@@ -27,7 +26,7 @@ export interface UpdateRollout extends JudgedState {
 export const updateRollout = defineCommand<UpdateRollout, RolloutResult>({
   type: 'rollout.update',
   version: 1,
-  ...stagedRollouts,
+  since: 4,
   requires: theSystem,
   isAudited: false,
   apply(state, { apps, step, ...judged }, context) {
@@ -57,7 +56,7 @@ export interface HaltOnEvidence {
 export const haltOnEvidence = defineCommand<HaltOnEvidence, RolloutResult>({
   type: 'rollout.halt',
   version: 1,
-  ...stagedRollouts,
+  since: 4,
   requires: theSystem,
   apply(state, { requestId, attempt, reason, apps, rejectedBy }, context) {
     const rollout = activeRolloutOf(state, requestId);
@@ -83,7 +82,7 @@ export interface FinishRollout extends ApplyChangeset {
 export const finishRollout = defineCommand<FinishRollout, AppliedChangeset>({
   ...applyChangesetV1,
   version: 6,
-  ...stagedRollouts,
+  since: 4,
   requires: theSystem,
   apply(state, changeset, context) {
     const rollout = requireUnchanged(state, changeset.judged);

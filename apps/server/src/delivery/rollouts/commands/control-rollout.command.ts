@@ -11,7 +11,6 @@ import type { RolloutEntity } from '../../../content/write-gate/tables/rollout.e
 import { isActive, saveRollout } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { safeguardsOf } from '../../../content/write-gate/safeguards.rules';
-import { stagedRollouts } from '../../../content/write-gate/stages.rules';
 import { requireVisible, resultOf, rolloutAuditNote } from './rollout-access.rules';
 import type { RolloutResult } from './rollout-access.rules';
 
@@ -28,7 +27,7 @@ export interface ControlRollout {
 export const controlRollout = defineCommand<ControlRollout, RolloutResult>({
   type: 'rollout.control',
   version: 1,
-  ...stagedRollouts,
+  since: 4,
   requires: anyUser,
   allowsApiTokens: true,
   apply(state, { requestId, action, note, emergency }, context) {

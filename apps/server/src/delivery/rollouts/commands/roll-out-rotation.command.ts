@@ -1,6 +1,5 @@
 // Starts and finishes the rollout of a secret's new (pending) value. Each config that uses the secret gets a candidate
 // with the same content, which refers to the pending value instead of the current one.
-import { extendedProtection } from '../../../access/projects/protection.rules';
 import { anyUser } from '../../../access/users/users.permissions';
 import type { PublishRotation } from '../../../changes/change-requests/commands/publish-rotation.command';
 import {
@@ -18,11 +17,7 @@ import { withSecretVersion, pendingVersion } from '../../../content/secret-value
 import type { WrittenSecret } from '../../../content/secrets/commands/put-secret.command';
 import { writeSecret } from '../../../content/secrets/commands/put-secret.command';
 import type { Repeatable } from '../../../content/secrets/commands/repeat-secret.command';
-import {
-  keepCurrentValue,
-  repeatingSecrets,
-  toRotation,
-} from '../../../content/secrets/commands/repeat-secret.command';
+import { keepCurrentValue, toRotation } from '../../../content/secrets/commands/repeat-secret.command';
 import { rolloutOfConfig, rolloutRunningError, saveRollout } from '../../../content/write-gate/rollout.rules';
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
@@ -46,7 +41,7 @@ const noChangesetItem = '{}';
 export const startRotation = defineCommand<StartRotation, RolloutResult>({
   type: 'rollout.start',
   version: 2,
-  since: extendedProtection.since,
+  since: 6,
   requires: anyUser,
   allowsApiTokens: true,
   isExemptFromBudget: () => true,
@@ -89,7 +84,7 @@ export const startRotation = defineCommand<StartRotation, RolloutResult>({
 export const finishRotation = defineCommand<PublishRotation & JudgedState, WrittenSecret>({
   type: 'secret.put',
   version: 5,
-  since: extendedProtection.since,
+  since: 6,
   requires: theSystem,
   apply(state, payload, context) {
     // A halt or pause since the leader decided to finish takes precedence, and rejects this command.
@@ -110,7 +105,7 @@ export const finishRotation = defineCommand<PublishRotation & JudgedState, Writt
 export const finishRepeatedRotation = defineCommand<PublishRotation & Repeatable & JudgedState, WrittenSecret>({
   type: publishRepeatedRotation.type,
   version: 3,
-  ...repeatingSecrets,
+  since: 10,
   before: { command: finishRotation, payload: toRotation },
   requires: theSystem,
   apply(state, payload, context) {

@@ -5,13 +5,7 @@ import { requireActor } from '../../../access/users/users.permissions';
 import { safeguards } from '../../../content/write-gate/tables/rollouts.table';
 import { isWeaker, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
 import type { Safeguards } from '../../../content/write-gate/safeguards.rules';
-import {
-  checksOf,
-  formatStages,
-  requiringWork,
-  stagedRollouts,
-  stagesOf,
-} from '../../../content/write-gate/stages.rules';
+import { checksOf, formatStages, stagesOf } from '../../../content/write-gate/stages.rules';
 import { requireProtectedLinks } from '../../../content/shares/link-protection.rules';
 
 export interface SetSafeguards extends Safeguards {
@@ -25,7 +19,7 @@ export interface SetSafeguards extends Safeguards {
 export const setSafeguards = defineCommand<SetSafeguards, null>({
   type: 'safeguards.set',
   version: 1,
-  ...stagedRollouts,
+  since: 4,
   requires: projectRole('admin'),
   allowsApiTokens: 'manage',
   apply(state, { projectId, stages, checks, sizeGuard, ...payload }, context) {
@@ -50,7 +44,7 @@ export const setSafeguards = defineCommand<SetSafeguards, null>({
 export const setSafeguardsV2 = defineCommand<SetSafeguards, null>({
   ...setSafeguards,
   version: 2,
-  ...requiringWork,
+  since: 8,
   audit(payload, result) {
     const record = setSafeguards.audit(payload, result);
     return { ...record, summary: `${record.summary}, work ${payload.requireWork ? 'required' : 'optional'}` };

@@ -23,7 +23,7 @@ import {
 } from '../../../content/write-gate/rollout.rules';
 import { candidates, rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { findIgnoredReadsRejection, requiresWork, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
-import { checksOf, stagedRollouts } from '../../../content/write-gate/stages.rules';
+import { checksOf } from '../../../content/write-gate/stages.rules';
 import type { Check } from '../../../content/write-gate/stages.rules';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { findConsumers } from '../../instances/consumers.rules';
@@ -59,7 +59,7 @@ export function checksFor(
 export const startRollout = defineCommand<StartRollout, RolloutResult>({
   type: 'rollout.start',
   version: 1,
-  ...stagedRollouts,
+  since: 4,
   requires: anyUser,
   allowsApiTokens: true,
   isExemptFromBudget: (changeset) => applyChangeset.isExemptFromBudget?.(changeset) ?? false,

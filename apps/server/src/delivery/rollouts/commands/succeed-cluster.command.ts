@@ -3,7 +3,6 @@ import { succeedCluster } from '../../../storage/consensus/succession/succeed-cl
 import type { ClusterSuccession } from '../../../storage/consensus/succession/succeed-cluster.command';
 import { haltRollout } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import { stagedRollouts } from '../../../content/write-gate/stages.rules';
 
 const haltReasons = {
   restored: 'The cluster was restored from a backup, so the outcome of this rollout is unknown.',
@@ -17,7 +16,9 @@ const haltReasons = {
 export const succeedClusterV2 = defineCommand<ClusterSuccession, null>({
   ...succeedCluster,
   version: 2,
-  ...stagedRollouts,
+  since: 4,
+  // A restored backup can be older than the cluster version floor.
+  before: { command: succeedCluster, payload: (payload) => payload },
   apply(state, payload, context) {
     for (const { requestId } of [...state.of(rollouts).all()])
       haltRollout(state, requestId, haltReasons[payload.succession], context);

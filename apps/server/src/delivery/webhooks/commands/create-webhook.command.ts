@@ -4,7 +4,7 @@ import { projectRole } from '../../../access/roles/roles.permissions';
 import type { WebhookRow } from '../webhook.rules';
 import { hostOf, requireBelowWebhookLimit, webhookSubject } from '../webhook.rules';
 import type { V2Settings } from '../webhook-settings.rules';
-import { applyV2Settings, teamsFormat } from '../webhook-settings.rules';
+import { applyV2Settings } from '../webhook-settings.rules';
 import { webhookSenders, webhooks } from '../webhooks.table';
 
 export interface CreateWebhookV1 {
@@ -49,4 +49,4 @@ export const createWebhook = defineCommand<CreateWebhook, WebhookRow>({
 });
 
 /** Like version 2, but `format` may be `teams`. */
-export const createWebhookV3 = defineCommand({ ...createWebhook, version: 3, ...teamsFormat });
+export const createWebhookV3 = defineCommand({ ...createWebhook, version: 3, since: 6 });

@@ -7,7 +7,7 @@ import { projectRole } from '../../../access/roles/roles.permissions';
 import type { WebhookRow } from '../webhook.rules';
 import { hostOf, requireWebhook, webhookSubject } from '../webhook.rules';
 import type { V2Settings } from '../webhook-settings.rules';
-import { applyV2Settings, teamsFormat } from '../webhook-settings.rules';
+import { applyV2Settings } from '../webhook-settings.rules';
 import { webhookSenders, webhooks } from '../webhooks.table';
 
 /** Omitted fields are left unchanged. */
@@ -64,7 +64,7 @@ export const updateWebhook = defineCommand<UpdateWebhook, WebhookRow>({
 });
 
 /** Like version 2, but `format` may be `teams`. */
-export const updateWebhookV3 = defineCommand({ ...updateWebhook, version: 3, ...teamsFormat });
+export const updateWebhookV3 = defineCommand({ ...updateWebhook, version: 3, since: 6 });
 
 function describeUpdate(payload: UpdateWebhookV1, extraChanges: readonly (string | false)[]): AuditNote {
   const { url, description, events, enabled } = payload;
