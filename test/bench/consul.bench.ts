@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { startConsul } from '../interop/tools/consul';
-import { Program } from '../interop/tools/program';
+import { Program } from '../support/processes/program';
 import { createBenchDirectory } from './bench-directory';
 import { fakeNode } from './fake-node';
 import { median, printTable } from './load-run';

@@ -11,6 +11,7 @@ import { eventually } from '../support/common/eventually';
 import { freePort } from '../support/common/free-port';
 import { secretsKeys } from '../support/content/secret-services';
 import { fastDirectory } from '../support/postgres/postgres-directory';
+import { withoutHaproxy } from '../support/processes/haproxy';
 import { describeUnless } from '../support/runner/skip-reasons';
 import { buildRelease, previousRelease, releasedBuilds, withoutRelease } from './builds/released-build';
 import type { TestedProject } from './clients/config-client';
@@ -20,7 +21,6 @@ import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withoutHaproxy } from './restarts/balanced-traffic';
 import { withRestartedProject } from './restarts/restarted-project';
 import type { RestartedProject } from './restarts/restarted-project';
 import { upgradeWithStops } from './restarts/upgraded-stops';
@@ -173,8 +173,8 @@ async function upgradeWithClients(cluster: ClusterOfProcesses): Promise<void> {
 }
 
 async function restartWithReleasedClients(cluster: ClusterOfProcesses, project: RestartedProject): Promise<void> {
-  const { app, traffic } = project;
-  await traffic.start(app);
+  const { app } = project;
+  const traffic = await project.startTraffic();
   const index = await project.publish('hi');
   await app.waitUntilAllServe('hi');
   await project.waitUntilSettled();
@@ -184,7 +184,7 @@ async function restartWithReleasedClients(cluster: ClusterOfProcesses, project: 
   await app.waitUntilAllServe('hey');
   await project.waitUntilSettled();
   expect(app.listStarts()).toHaveLength(8);
-  expect([app.fewestServing, traffic.takeCounts().failed]).toEqual([3, 0]);
+  expect([app.fewestServing, (await traffic.takeCounts()).failed]).toEqual([3, 0]);
   const { items } = await cluster.admin.do('GET', `/v1/activity?index=${index}`);
   expect((items as ActivityDto[])[0]?.health?.state).toBe('watching');
 

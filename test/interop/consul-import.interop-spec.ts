@@ -9,10 +9,10 @@ import { parseSessionSteps } from '../support/docs/documented-session';
 import { freePort } from '../support/common/free-port';
 import { GuideReader, readGuide, shellStep } from '../support/docs/guide-reader';
 import { NodeProcess } from '../support/node/node-process';
+import { Program, tryGet } from '../support/processes/program';
 import { describeUnless } from '../support/runner/skip-reasons';
 import type { Consul } from './tools/consul';
 import { startConsul, withoutConsul } from './tools/consul';
-import { Program, tryGet } from './tools/program';
 
 /** Served with the same bytes. */
 const exactValues: Readonly<Record<string, string>> = {

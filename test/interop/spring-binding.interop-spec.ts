@@ -5,6 +5,7 @@ import type { SpringImport } from '../../apps/cli/src/commands/import/spring/con
 import { convertRepository } from '../../apps/cli/src/commands/import/spring/convert-repository';
 import { readProfileGroups } from '../../apps/cli/src/commands/import/spring/profile-groups';
 import { CommandLine, like } from '../support/cli/command-line';
+import { Program } from '../support/processes/program';
 import { describeUnless } from '../support/runner/skip-reasons';
 import type { TestProject, World } from '../support/node/world';
 import { aWorld } from '../support/node/world';
@@ -12,7 +13,6 @@ import { SpringBootLauncher } from './clients/spring-boot-launcher';
 import { springVersions } from './clients/spring-boot-service';
 import type { GeneratedRepository } from './spring-repositories/generate-repository';
 import { allSearchPaths, generateRepository } from './spring-repositories/generate-repository';
-import { Program } from './tools/program';
 import type { SpringConfigServer } from './tools/spring-config-server';
 import { startSpringConfigServer, withoutJava } from './tools/spring-config-server';
 

@@ -5,8 +5,8 @@ import { parseSessionSteps } from '../support/docs/documented-session';
 import { GuideReader, readGuide } from '../support/docs/guide-reader';
 import { NodeProcess } from '../support/node/node-process';
 import { secretsKeys } from '../support/content/secret-services';
+import { Program } from '../support/processes/program';
 import { describeUnless } from '../support/runner/skip-reasons';
-import { Program } from './tools/program';
 import { startSpringConfigServer, withoutJava } from './tools/spring-config-server';
 
 describeUnless(withoutJava, 'a migration from a real Spring Cloud Config Server', () => {

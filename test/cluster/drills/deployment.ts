@@ -1,14 +1,12 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
+import { Program } from '../../support/processes/program';
 import { createProject } from '../clients/workload';
 import { ClusterOfProcesses } from '../processes/cluster-of-processes';
-import { Reaper } from '../processes/reaper';
 import { apps } from './apps';
 import type { App } from './apps';
 import { SupervisedService } from './supervised-service';
@@ -51,6 +49,7 @@ const initialFields = {
 export class Deployment {
   readonly #services = new Set<SupervisedService>();
   readonly #otherProjects: Deployment[] = [];
+  readonly #programs: Program[] = [];
   #projectId = '';
   #serviceCount = 0;
 
@@ -59,7 +58,6 @@ export class Deployment {
     private readonly dist: string,
     private readonly prometheusPort: number,
     private readonly projectName = mainProject,
-    private readonly reaper = new Reaper(),
   ) {}
 
   static async create(dist: string, nodeCount: number): Promise<Deployment> {
@@ -86,7 +84,7 @@ export class Deployment {
 
   /** Starts apps in a new project of this cluster. They end with this deployment at the latest. */
   async addProject(name: string, selected: readonly App[]): Promise<Deployment> {
-    const project = new Deployment(this.cluster, this.dist, this.prometheusPort, name, this.reaper);
+    const project = new Deployment(this.cluster, this.dist, this.prometheusPort, name);
     this.#otherProjects.push(project);
     await project.#startProject(selected);
     return project;
@@ -110,8 +108,9 @@ export class Deployment {
   }
 
   async close({ keepLogs }: { readonly keepLogs: boolean }): Promise<void> {
-    await Promise.all([this, ...this.#otherProjects].map((project) => project.stopServices()));
-    await this.reaper.close();
+    const projects = [this, ...this.#otherProjects];
+    await Promise.all(projects.map((project) => project.stopServices()));
+    await Promise.all(projects.flatMap((project) => project.#programs).map((program) => program.stop()));
     await this.cluster.close({ keepLogs });
   }
 
@@ -201,7 +200,6 @@ export class Deployment {
       dist: this.dist,
       nodeUrls: this.cluster.nodes.map(({ url }) => url),
       apiKeyFile: join(this.directory, 'api-key'),
-      reaper: this.reaper,
       sparesNodes: this.projectName !== mainProject,
     });
     this.#services.add(service);
@@ -209,11 +207,11 @@ export class Deployment {
   }
 
   /** The program ends with the deployment at the latest. */
-  startProgram(program: string, flags: readonly string[]): ChildProcess {
+  startProgram(command: string, flags: readonly string[]): Program {
     const env = { PATH: `${process.env['PATH']}:/usr/sbin` };
-    const child = spawn(program, flags, { cwd: this.directory, env, stdio: 'ignore' });
-    this.reaper.watch(child);
-    return child;
+    const program = new Program(command, flags, { cwd: this.directory, env, sharesSession: true });
+    this.#programs.push(program);
+    return program;
   }
 
   get directory(): string {

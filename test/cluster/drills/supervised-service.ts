@@ -1,14 +1,13 @@
-import { execFileSync, spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../../support/common/eventually';
+import { Program } from '../../support/processes/program';
+import { SupervisedProgram } from '../../support/processes/supervised-program';
 import { LinkProxy } from '../links/link-proxy';
-import type { Reaper } from '../processes/reaper';
 import { apps } from './apps';
 import type { App } from './apps';
 
@@ -23,7 +22,6 @@ export interface ServiceOptions {
   readonly dist: string;
   readonly nodeUrls: readonly string[];
   readonly apiKeyFile: string;
-  readonly reaper: Reaper;
   /** Restarts slowly and runs in its own process session, so that long crash loops do not starve the nodes. */
   readonly sparesNodes: boolean;
 }
@@ -45,15 +43,12 @@ const program = (file: string): string => join(__dirname, 'services', file);
  * rollouts, and its probes are the traffic of a service without a workload.
  */
 export class SupervisedService {
-  restarts = 0;
   readonly #directory: string;
-  #child: ChildProcess | undefined;
-  /** The service of a pod, whose `#child` is the sidecar. */
-  #podService: ChildProcess | undefined;
-  #restartTimer: NodeJS.Timeout | undefined;
+  readonly #program: SupervisedProgram;
+  /** The service of a pod, whose `#program` is the sidecar. */
+  readonly #podService: Program | undefined;
   readonly #probeTimer = setInterval(() => void this.#checkLiveness(), probeIntervalMs);
   #respondedAt = performance.now();
-  #isStopping = false;
 
   private constructor(
     readonly options: ServiceOptions,
@@ -62,12 +57,25 @@ export class SupervisedService {
   ) {
     this.#directory = join(options.directory, options.name);
     for (const folder of ['cache', 'config']) mkdirSync(join(this.#directory, folder), { recursive: true });
-    this.#spawn();
+    const { runtime, isNeverRestarted } = apps[options.app];
+    const delayMs = options.sparesNodes ? slowRestartDelayMs : restartDelayMs;
+    this.#program = new SupervisedProgram(() => this.#launch(), {
+      restartDelayMs: isNeverRestarted ? undefined : delayMs,
+    });
+    if (runtime === 'pod') {
+      const podOptions = { cwd: this.#directory, env: this.#variables(), sharesSession: true };
+      this.#podService = new Program('python3', [program('service.py')], podOptions);
+    }
+    this.#program.start();
   }
 
   static async start(options: ServiceOptions): Promise<SupervisedService> {
     const targets = apps[options.app].runtime === 'node' ? options.nodeUrls : [];
     return new SupervisedService(options, await Promise.all(targets.map((url) => LinkProxy.to(new URL(url).host))));
+  }
+
+  get restarts(): number {
+    return this.#program.restartCount;
   }
 
   get name(): string {
@@ -112,20 +120,15 @@ export class SupervisedService {
   }
 
   /** Ends the process without a goodbye, and resolves when it has exited. The supervisor restarts it. */
-  async kill(): Promise<void> {
-    const child = this.#child;
-    if (child?.kill('SIGKILL')) await once(child, 'exit');
+  kill(): Promise<void> {
+    return this.#program.interrupt('SIGKILL');
   }
 
   async stop(): Promise<void> {
-    this.#isStopping = true;
     clearInterval(this.#probeTimer);
-    clearTimeout(this.#restartTimer);
-    if (this.#podService?.kill('SIGTERM')) await wait(drainMs);
-    const child = this.#child;
-    const timer = setTimeout(() => child?.kill('SIGKILL'), stopTimeoutMs);
-    if (child?.kill('SIGTERM')) await once(child, 'exit');
-    clearTimeout(timer);
+    if (this.#podService?.child.kill('SIGTERM')) await wait(drainMs);
+    await this.#program.stop(stopTimeoutMs);
+    await this.#podService?.stop();
     await Promise.all(this.links.splice(0).map((link) => link.close()));
   }
 
@@ -134,10 +137,29 @@ export class SupervisedService {
     else if (performance.now() - this.#respondedAt > livenessTimeoutMs) await this.kill();
   }
 
-  #spawn(): void {
-    const { app, zone, port, dist, apiKeyFile, reaper, sparesNodes } = this.options;
-    const env = {
-      PATH: process.env['PATH'],
+  #launch(): Program {
+    const { app, sparesNodes } = this.options;
+    this.#respondedAt = performance.now();
+    return new Program(process.execPath, this.#arguments(), {
+      cwd: this.#directory,
+      env: this.#variables(),
+      logFile: join(this.#directory, 'log'),
+      onLine: (line) => this.#followFirewall(line),
+      // A workload gets its own session, as a pod does, because its latency is judged.
+      sharesSession: !sparesNodes && apps[app].workload === undefined,
+    });
+  }
+
+  #followFirewall(line: string): void {
+    for (const link of this.links) {
+      if (line === 'firewall closed') link.cut();
+      if (line === 'firewall open') link.heal();
+    }
+  }
+
+  #variables(): Readonly<Record<string, string>> {
+    const { app, zone, port, dist, apiKeyFile } = this.options;
+    return {
       PORT: String(port),
       ZONE: zone,
       ...(apps[app].runtime === 'node' && {
@@ -150,31 +172,6 @@ export class SupervisedService {
         NODE_PATH: globalModules,
       }),
     };
-    if (apps[app].runtime === 'pod' && !this.#podService) {
-      this.#podService = spawn('python3', [program('service.py')], { cwd: this.#directory, env, stdio: 'ignore' });
-      reaper.watch(this.#podService);
-    }
-    // Linux can share the CPU by process session. A workload gets its own, as a pod does, because its latency is judged.
-    const detached = sparesNodes || apps[app].workload !== undefined;
-    const child = spawn(process.execPath, this.#arguments(), { cwd: this.#directory, env, stdio: 'pipe', detached });
-    reaper.watch(child);
-    this.#child = child;
-    this.#respondedAt = performance.now();
-    const log = (line: string): void =>
-      appendFileSync(join(this.#directory, 'log'), `${new Date().toISOString()} ${line.trimEnd()}\n`);
-    child.stderr.on('data', (chunk) => log(String(chunk)));
-    child.stdout.on('data', (chunk) => {
-      for (const link of this.links)
-        if (String(chunk).endsWith('firewall closed\n')) link.cut();
-        else link.heal();
-    });
-    child.once('exit', (code, signal) => {
-      log(`exited: ${code ?? signal}`);
-      this.#child = undefined;
-      if (this.#isStopping || apps[app].isNeverRestarted) return;
-      this.restarts += 1;
-      this.#restartTimer = setTimeout(() => this.#spawn(), sparesNodes ? slowRestartDelayMs : restartDelayMs);
-    });
   }
 
   #arguments(): readonly string[] {

@@ -7,6 +7,7 @@ import { createServer as createTcpServer } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
 import { join } from 'node:path';
 import { freePort } from '../../support/common/free-port';
+import { Haproxy } from '../../support/processes/haproxy';
 import type { App } from './apps';
 import type { Deployment } from './deployment';
 import { globalModules } from './supervised-service';
@@ -47,19 +48,14 @@ export class Surroundings {
 
   /** HAProxy probes every 2 s, and removes an instance after three failures. By default, it sends no User-Agent. */
   async startHaproxy(probeAgent?: string): Promise<void> {
-    this.#balancerPort = await freePort();
-    const file = this.#writeConfig([
-      'global',
-      'maxconn 200',
-      'listen app',
-      'mode http',
-      `bind 127.0.0.1:${this.#balancerPort}`,
-      ...['connect', 'client', 'server'].map((kind) => `timeout ${kind} 60s`),
-      'option httpchk',
-      `http-check send meth GET uri /ready ${probeAgent ? `hdr User-Agent ${probeAgent}` : ''}`,
-      ...this.#services.map(({ name, options }) => `server ${name} 127.0.0.1:${options.port} check`),
-    ]);
-    this.#run('haproxy', ['-db', '-f', file]);
+    const haproxy = await Haproxy.start({
+      probePath: '/ready',
+      probeHeaders: probeAgent ? { 'User-Agent': probeAgent } : {},
+      backends: this.#services.map(({ options }) => options),
+      settings: ['retries 3'],
+    });
+    this.#cleanups.push(() => haproxy.stop());
+    this.#balancerPort = haproxy.port;
     this.sendRequests('/orders');
   }
 
@@ -132,9 +128,9 @@ export class Surroundings {
     return file;
   }
 
-  #run(program: string, flags: readonly string[]): void {
-    const child = this.deployment.startProgram(program, flags);
-    this.#cleanups.push(() => child.kill());
+  #run(command: string, flags: readonly string[]): void {
+    const program = this.deployment.startProgram(command, flags);
+    this.#cleanups.push(() => program.stop());
   }
 
   #repeat(intervalMs: number, action: () => unknown): void {

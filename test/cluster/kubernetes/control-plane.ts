@@ -8,7 +8,7 @@ import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
-import { Reaper } from '../processes/reaper';
+import { Reaper } from '../../support/processes/reaper';
 
 /** A real etcd, API server and controller manager on loopback. There is no scheduler and no kubelet. */
 export class ControlPlane {

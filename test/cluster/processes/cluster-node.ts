@@ -11,10 +11,10 @@ import { createTestDatabase } from '../../support/postgres/postgres';
 import type { PostgresPair } from '../../support/postgres/postgres-pair';
 import { queryOnce } from '../../support/postgres/postgres-directory';
 import { TcpProxy } from '../../support/http/tcp-proxy';
+import type { Reaper } from '../../support/processes/reaper';
 import { send } from '../clients/request';
 import type { LinkProxy } from '../links/link-proxy';
 import { hangTimeoutMs } from '../timeout';
-import type { Reaper } from './reaper';
 
 /** The current build, unless `CLUSTER_SERVER` points to the main.js of another one. */
 const defaultEntry = process.env.CLUSTER_SERVER ?? join(process.cwd(), 'dist', 'apps', 'server', 'src', 'main.js');

@@ -5,6 +5,7 @@ import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
 import type { PostgresPair } from '../../support/postgres/postgres-pair';
 import { fastDirectory } from '../../support/postgres/postgres-directory';
+import { Reaper } from '../../support/processes/reaper';
 import { Administrator, adminEmail, adminPassword } from '../clients/administrator';
 import { Links } from '../links/links';
 import { hangTimeoutMs } from '../timeout';
@@ -12,7 +13,6 @@ import { ClusterNode } from './cluster-node';
 import type { Databases } from './cluster-node';
 import type { ClusterStatus } from './cluster-status';
 import { agreedLeader, describeDifference, statusIn } from './cluster-status';
-import { Reaper } from './reaper';
 
 export interface ClusterOptions {
   readonly size: number;

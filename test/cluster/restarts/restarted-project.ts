@@ -1,18 +1,19 @@
 import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
 import { type AppOptions, RestartingApp } from '../../support/cli/restarting-app';
 import { eventually } from '../../support/common/eventually';
+import { Haproxy } from '../../support/processes/haproxy';
+import type { Traffic } from '../../support/processes/traffic';
 import type { TestedProject } from '../clients/config-client';
 import { createProject } from '../clients/workload';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
 import { hasEnded, type RolloutView, type Stage } from '../rollouts/staged-project';
-import { BalancedTraffic } from './balanced-traffic';
 
 type Restarts = NonNullable<InstancesDto['restarts']>[number];
 
 /** A project whose config `env` is read at startup by eight instances that take 8 s to start. */
 export class RestartedProject {
   readonly app: RestartingApp;
-  readonly traffic = new BalancedTraffic();
+  #haproxy: Haproxy | undefined;
 
   private constructor(
     private readonly cluster: ClusterOfProcesses,
@@ -42,9 +43,15 @@ export class RestartedProject {
       await this.waitUntilSettled();
       await work();
     } finally {
-      this.traffic.stop();
+      await this.#haproxy?.stop();
       await this.app.close();
     }
+  }
+
+  /** Sends 20 requests a second through HAProxy, which probes `/ready` with its default timing. */
+  async startTraffic(): Promise<Traffic> {
+    this.#haproxy = await Haproxy.start({ probePath: '/ready', backends: this.app.instances });
+    return this.#haproxy.startTraffic(50);
   }
 
   async createConfig(key: string, content: object): Promise<void> {

@@ -3,7 +3,7 @@ import { withCluster } from '../processes/cluster-of-processes';
 import { engines } from '../rollouts/engines';
 import { type RestartedProject, withRestartedProject } from './restarted-project';
 
-const hasDrained = ({ agent }: AppInstance): boolean => agent.err.includes('Draining');
+const hasDrained = ({ agent }: AppInstance): boolean => agent.output.includes('Draining');
 
 describe.each(Object.entries(engines))('with %s', (_engine, withEngine) => {
   it('a change that breaks the start stays at one instance, despite later edits, until it is undone', () =>

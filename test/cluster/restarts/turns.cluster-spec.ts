@@ -1,19 +1,21 @@
 // The tests mostly wait for services that sleep, so they run concurrently on one node.
+import type { RestartingApp } from '../../support/cli/restarting-app';
+import { withoutHaproxy } from '../../support/processes/haproxy';
+import type { Traffic } from '../../support/processes/traffic';
 import { describeUnless } from '../../support/runner/skip-reasons';
 import { ClusterOfProcesses } from '../processes/cluster-of-processes';
-import { withoutHaproxy } from './balanced-traffic';
 import { RestartedProject, withRestartedProject } from './restarted-project';
 
 let cluster: ClusterOfProcesses;
 
 /** Runs one change, and prints its row of the table in docs/reference/performance.md. */
-async function measure({ app, traffic }: RestartedProject, change: string, work: () => Promise<unknown>) {
+async function measure(app: RestartingApp, traffic: Traffic, change: string, work: () => Promise<unknown>) {
   const startedAt = performance.now();
   app.mark();
-  traffic.takeCounts();
+  await traffic.takeCounts();
   await work();
   const seconds = Math.round((performance.now() - startedAt) / 1_000);
-  const { sent, failed } = traffic.takeCounts();
+  const { sent, failed } = await traffic.takeCounts();
   const { fewestServing } = app;
   const restarted = new Set(app.listStarts()).size;
   process.stdout.write(`${change}: ${JSON.stringify({ fewestServing, restarted, sent, failed, seconds })}\n`);
@@ -30,9 +32,9 @@ describeUnless(withoutHaproxy, 'eight instances that restart in turns behind HAP
 
   it.concurrent('fail no request for a harmless change, a change that breaks the start, or its undo', () =>
     withRestartedProject(cluster, 'published', async (project) => {
-      const { app, traffic } = project;
-      await traffic.start(app);
-      const harmless = await measure(project, 'harmless', async () => {
+      const { app } = project;
+      const traffic = await project.startTraffic();
+      const harmless = await measure(app, traffic, 'harmless', async () => {
         await project.publish('hi');
         await app.waitUntilAllServe('hi');
       });
@@ -41,14 +43,14 @@ describeUnless(withoutHaproxy, 'eight instances that restart in turns behind HAP
       await project.waitUntilSettled();
 
       let index = 0;
-      const broken = await measure(project, 'breaks the start', async () => {
+      const broken = await measure(app, traffic, 'breaks the start', async () => {
         index = await project.publish('broken');
         const { text } = await project.waitUntilStopped();
         expect(text).toContain(`${app.listStarts()[0]} exited with code 1`);
       });
       expect(broken).toEqual({ fewestServing: 7, restarted: 1, failed: 0 });
 
-      const undone = await measure(project, 'its undo', async () => {
+      const undone = await measure(app, traffic, 'its undo', async () => {
         await project.undo(index);
         await app.waitUntilAllServe('hi');
         await project.waitUntilSettled();
@@ -58,9 +60,9 @@ describeUnless(withoutHaproxy, 'eight instances that restart in turns behind HAP
 
   it.concurrent('fail no request in a stage of 100%, and restart only the instances that tried a halted change', () =>
     withRestartedProject(cluster, 'one-stage', async (project) => {
-      const { app, traffic } = project;
-      await traffic.start(app);
-      const harmless = await measure(project, 'harmless, in a stage of 100%', async () => {
+      const { app } = project;
+      const traffic = await project.startTraffic();
+      const harmless = await measure(app, traffic, 'harmless, in a stage of 100%', async () => {
         const ended = await project.waitForEnd(await project.startRollout('hi', [{ percent: 100, seconds: 10 }]));
         // The stage is shorter than the restarts, and must wait for them.
         expect([ended.state, app.greetings]).toEqual(['finished', Array(8).fill('hi')]);
@@ -82,10 +84,10 @@ describeUnless(withoutHaproxy, 'eight instances that restart in turns behind HAP
 
   it.concurrent('halt a rollout that breaks the start at one instance, and finish a good one', () =>
     withRestartedProject(cluster, 'two-stages', async (project) => {
-      const { app, traffic } = project;
+      const { app } = project;
       const stages = [50, 100].map((percent) => ({ percent, seconds: 10 }));
-      await traffic.start(app);
-      const broken = await measure(project, 'breaks the start, in stages', async () => {
+      const traffic = await project.startTraffic();
+      const broken = await measure(app, traffic, 'breaks the start, in stages', async () => {
         const ended = await project.waitForEnd(await project.startRollout('broken', stages));
         expect(ended).toMatchObject({ state: 'halted', reason: expect.stringContaining('exited with code 1') });
         await app.waitUntilAllServe('hello');
@@ -93,7 +95,7 @@ describeUnless(withoutHaproxy, 'eight instances that restart in turns behind HAP
       });
       expect(broken).toEqual({ fewestServing: 7, restarted: 1, failed: 0 });
 
-      const harmless = await measure(project, 'harmless, in stages', async () => {
+      const harmless = await measure(app, traffic, 'harmless, in stages', async () => {
         expect(await project.waitForEnd(await project.startRollout('hi', stages))).toMatchObject({ state: 'finished' });
         await app.waitUntilAllServe('hi');
       });

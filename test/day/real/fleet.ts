@@ -2,13 +2,12 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { send } from '../../cluster/clients/request';
-import type { Reaper } from '../../cluster/processes/reaper';
 import { freePort } from '../../support/common/free-port';
 import { appName } from '../world';
 import type { Plan } from '../world';
 import type { Balancer } from './balancer';
+import { RecordedInstance } from './recorded-instance';
 import type { Address, Connection, Setup } from './setups';
-import { SupervisedInstance } from './supervised-instance';
 import type { TruthLog } from './truth-log';
 
 export interface FleetOptions {
@@ -19,12 +18,11 @@ export interface FleetOptions {
   readonly directory: string;
   readonly balancer: Balancer;
   readonly truth: TruthLog;
-  readonly reaper: Reaper;
 }
 
 interface Member {
   readonly address: Address;
-  readonly instance: SupervisedInstance;
+  readonly instance: RecordedInstance;
   /** Set from a start until the next stop, which aborts it. */
   run?: AbortController | undefined;
   /** The stop that is under way, if any. A start waits for it. */
@@ -106,7 +104,7 @@ export class Fleet {
   }
 
   async #create(): Promise<Member> {
-    const { plan, setup, connection, directory, truth, reaper } = this.options;
+    const { plan, setup, connection, directory, truth } = this.options;
     const name = `${appName}-${++this.#createdCount}`;
     const address = { name, port: await freePort(), agentPort: await freePort() };
     const command = setup.commandOf(address);
@@ -120,7 +118,7 @@ export class Fleet {
       START_MS: String(plan.startMs),
       COLD_MS: String(plan.coldMs),
     };
-    const instance = new SupervisedInstance(name, join(directory, name), { ...command, variables }, truth, reaper);
+    const instance = new RecordedInstance(name, join(directory, name), { ...command, variables }, truth);
     const member = { address, instance };
     this.#members.set(name, member);
     return member;

@@ -1,11 +1,8 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
-import { openSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PageOfActivityDto } from '../../../apps/server/src/views/activity/activity.dto';
 import type { TestedProject } from '../../cluster/clients/config-client';
 import type { ClusterOfProcesses } from '../../cluster/processes/cluster-of-processes';
-import type { Reaper } from '../../cluster/processes/reaper';
+import { Program } from '../../support/processes/program';
 import type { ConfigValue, Outcome, Plan, Publish, Stage } from '../world';
 import { cgPath } from './setups';
 
@@ -15,14 +12,13 @@ const refusalPattern = /: (403|404|409|422) /;
 /** The person who changes the configs through the API, and follows each rollout with `cg`. */
 export class Operator {
   /** The `cg rollout status --follow` of each rollout, by its ID. */
-  readonly #followers = new Map<string, ChildProcess>();
+  readonly #followers = new Map<string, Program>();
 
   constructor(
     private readonly cluster: ClusterOfProcesses,
     private readonly project: TestedProject,
     private readonly plan: Plan,
     private readonly directory: string,
-    private readonly reaper: Reaper,
   ) {}
 
   get rolloutIds(): readonly string[] {
@@ -30,7 +26,7 @@ export class Operator {
   }
 
   exitCodeOf(rolloutId: string): number | undefined {
-    return this.#followers.get(rolloutId)?.exitCode ?? undefined;
+    return this.#followers.get(rolloutId)?.child.exitCode ?? undefined;
   }
 
   publish({ key, edit, effect, removes = [], stages }: Publish): Promise<Outcome> {
@@ -64,8 +60,8 @@ export class Operator {
     });
   }
 
-  close(): void {
-    for (const follower of this.#followers.values()) follower.kill('SIGKILL');
+  async close(): Promise<void> {
+    await Promise.all(this.#followers.values().map((follower) => follower.stop()));
   }
 
   get #emergency(): object {
@@ -97,11 +93,9 @@ export class Operator {
       CG_URL: this.cluster.nodes[0]?.url,
       CG_TOKEN: this.cluster.admin.authorization['authorization']?.replace('Bearer ', ''),
     };
-    const log = openSync(join(this.directory, `rollout-${rolloutId}.log`), 'a');
+    const logFile = join(this.directory, `rollout-${rolloutId}.log`);
     const args = [cgPath, 'rollout', 'status', rolloutId, '--follow'];
-    const follower = spawn(process.execPath, args, { env, stdio: ['ignore', log, log] });
-    this.reaper.watch(follower);
-    this.#followers.set(rolloutId, follower);
+    this.#followers.set(rolloutId, new Program(process.execPath, args, { env, logFile, sharesSession: true }));
   }
 }
 

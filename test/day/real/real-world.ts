@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { createProject } from '../../cluster/clients/workload';
 import { ClusterOfProcesses } from '../../cluster/processes/cluster-of-processes';
-import { Reaper } from '../../cluster/processes/reaper';
 import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
 import { PostgresPair } from '../../support/postgres/postgres-pair';
 import { configKeys, requiredStages } from '../world';
@@ -84,8 +83,6 @@ async function startCluster(options: RealOptions, cleanups: Cleanup[]): Promise<
 
 async function startParts(plan: Plan, options: RealOptions, cleanups: Cleanup[]): Promise<Parts> {
   const { directory, signal } = options;
-  const reaper = new Reaper();
-  cleanups.push(() => reaper.close());
   const truth = new TruthLog();
   const cluster = await startCluster(options, cleanups);
   const { admin } = cluster;
@@ -107,9 +104,9 @@ async function startParts(plan: Plan, options: RealOptions, cleanups: Cleanup[])
   const connection = { nodeUrls: cluster.nodes.map(({ url }) => url), apiKeyFile: join(directory, 'api.key') };
   writeFileSync(connection.apiKeyFile, project.apiKey);
   const setup = await installSetup(plan, connection);
-  const balancer = await Balancer.start(directory, setup, truth, reaper);
-  const fleet = new Fleet({ plan, setup, connection, directory, balancer, truth, reaper });
-  const operator = new Operator(cluster, project, plan, directory, reaper);
+  const balancer = await Balancer.start(directory, setup, truth);
+  const fleet = new Fleet({ plan, setup, connection, directory, balancer, truth });
+  const operator = new Operator(cluster, project, plan, directory);
   cleanups.push(
     () => balancer.close(),
     () => fleet.stopApp(),

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { Program } from '../../support/processes/program';
 import { withoutTools } from '../../support/runner/skip-reasons';
 import type { SkipReason } from '../../support/runner/skip-reasons';
 import { fastJvmStart, install, installJava } from '../tools/install';
-import { Program } from '../tools/program';
 import { withoutJava } from '../tools/spring-config-server';
 
 /** A small program around real client libraries. It prints what it reads as lines of JSON. */

@@ -1,8 +1,8 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort } from '../../support/common/free-port';
+import { Program } from '../../support/processes/program';
 import { fastJvmStart } from '../tools/install';
-import { Program } from '../tools/program';
 import type { SpringVersion } from './spring-boot-service';
 import { installSpringBoot } from './spring-boot-service';
 

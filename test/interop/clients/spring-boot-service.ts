@@ -1,8 +1,8 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort } from '../../support/common/free-port';
+import { Program, tryGet } from '../../support/processes/program';
 import { fastJvmStart, installJava } from '../tools/install';
-import { Program, tryGet } from '../tools/program';
 
 export const springVersions = [
   { boot: '3.5.16', cloud: '2025.0.0' },

@@ -7,9 +7,9 @@ import { freePort } from '../../support/common/free-port';
 import { documentedUrl } from '../../support/docs/documented-session';
 import { readGuide } from '../../support/docs/guide-reader';
 import { NodeProcess } from '../../support/node/node-process';
+import { Program, tryGet } from '../../support/processes/program';
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { fastJvmStart } from '../tools/install';
-import { Program, tryGet } from '../tools/program';
 
 /** The JSON text of the configs that each story reads and writes back, by key. */
 const values = {

@@ -6,7 +6,8 @@ import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
 import { NodeProcess } from '../../support/node/node-process';
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
-import { ServiceInstance } from './service-instance';
+import type { RunningService } from '../sdks/running-service';
+import { restartIfCrashed, startInstance, untilServesQuickly } from './service-instance';
 import { type Service, services } from './services';
 
 const published = { text: 'Hello', delayMs: 20 };
@@ -21,14 +22,14 @@ const testTimeoutMs = 40 * 60_000;
 interface Fleet {
   readonly name: string;
   readonly projectId: string;
-  readonly instances: readonly ServiceInstance[];
+  readonly instances: readonly RunningService[];
 }
 
 describeUnless(
   withoutTools('bash', 'curl', 'flock', 'go', 'mvn', 'python3'),
   'rollouts to real services behind the agent',
   () => {
-    const allInstances: ServiceInstance[] = [];
+    const allInstances: RunningService[] = [];
     let directory: string;
     let node: NodeProcess;
     let lastStart: Promise<unknown> = Promise.resolve();
@@ -58,7 +59,7 @@ describeUnless(
       const item = { projectId, key: 'greeting', operation: 'create', schemaId: schema['id'], content: published };
       await admin.do('POST', '/v1/changesets', { title: 'Create', items: [item] });
       const options = { parent: directory, nodeUrl: node.url, apiKey: String(project['apiKey']) };
-      const instances = [await ServiceInstance.start(service, options), await ServiceInstance.start(service, options)];
+      const instances = [await startInstance(service, options), await startInstance(service, options)];
       allInstances.push(...instances);
       const fleet = { name: service.name, projectId, instances };
       await untilServes(fleet, published.text);
@@ -66,7 +67,7 @@ describeUnless(
     }
 
     async function untilServes({ instances }: Fleet, text: string): Promise<void> {
-      await Promise.all(instances.map((instance) => instance.untilServes(text, slowMs)));
+      await Promise.all(instances.map((instance) => untilServesQuickly(instance, text, slowMs)));
     }
 
     /** Prints the time that docs/reference/halting-rule.md lists. */
@@ -117,7 +118,7 @@ describeUnless(
       await untilServes(fleet, 'Bonjour');
 
       await expectHalt(fleet, { delayMs: 'soon' }, /rejected the change/);
-      for (const instance of fleet.instances) await instance.restartIfCrashed();
+      for (const instance of fleet.instances) await restartIfCrashed(instance);
       await untilServes(fleet, 'Bonjour');
     }
 

@@ -1,9 +1,10 @@
-import { mkdtempSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:http2';
 import { join } from 'node:path';
 import { documentedUrl } from '../../support/docs/documented-session';
 import { freePort } from '../../support/common/free-port';
-import { Program, tryGet } from '../tools/program';
+import { tryGet } from '../../support/processes/program';
+import type { WorkResult } from '../../support/processes/traffic';
+import { RunningService } from '../sdks/running-service';
 import type { Service } from './services';
 
 export interface InstanceOptions {
@@ -14,71 +15,40 @@ export interface InstanceOptions {
 
 const cg = join(process.cwd(), 'dist', 'apps', 'cli', 'cg.js');
 const startTimeoutMs = 10 * 60_000;
-const requestIntervalMs = 250;
 /** A service that fails 40% of its requests passes this many in a row about once in five million tries. */
 const requiredResponses = 30;
 
-/** An agent and its service, under steady traffic. */
-export class ServiceInstance {
-  #responses: { readonly body: string | undefined; readonly durationMs: number }[] = [];
-  #agent: Program;
-  readonly #traffic: NodeJS.Timeout;
+/** Starts an agent and its service, under steady traffic. */
+export async function startInstance(
+  service: Service,
+  { parent, nodeUrl, apiKey }: InstanceOptions,
+): Promise<RunningService> {
+  const port = await freePort();
+  const commands = service.script
+    .replace(/\b3000\b/g, String(port))
+    .replace(/\b8016\b/g, String(await freePort()))
+    .replace(documentedUrl, nodeUrl);
+  // The shell becomes the agent, so that an interrupted test leaves no process behind.
+  const script = `cg() { exec '${process.execPath}' '${cg}' "$@"; }\necho "$API_KEY" > api.key\n${commands}`;
+  const env = { BUILD: await service.build(), API_KEY: apiKey, CG_AGENT_INSTANCE: `pod-${port}` };
+  const call = service.protocol === 'grpc' ? tryGrpcCall : tryGet;
+  const work = (): Promise<string | undefined> => call(`http://127.0.0.1:${port}`);
+  return RunningService.start({ script, work }, { parent, env, port, workIntervalMs: 250 });
+}
 
-  private constructor(
-    private readonly launch: () => Program,
-    call: () => Promise<string | undefined>,
-  ) {
-    this.#agent = launch();
-    this.#traffic = setInterval(() => {
-      const startedAt = performance.now();
-      void call().then((body) => this.#responses.push({ body, durationMs: performance.now() - startedAt }));
-    }, requestIntervalMs);
-  }
+/** Waits for an unbroken run of new responses with this text, most of which are fast. */
+export function untilServesQuickly(instance: RunningService, text: string, maxDurationMs: number): Promise<void> {
+  const areExpected = (results: readonly WorkResult[]): boolean =>
+    results.every(({ body }) => body?.includes(text)) &&
+    results.filter(({ durationMs }) => durationMs < maxDurationMs).length > requiredResponses / 2;
+  return instance.untilResults(`it serves ${text}`, requiredResponses, areExpected, startTimeoutMs);
+}
 
-  static async start(service: Service, { parent, nodeUrl, apiKey }: InstanceOptions): Promise<ServiceInstance> {
-    const build = await service.build();
-    const port = String(await freePort());
-    const cwd = mkdtempSync(join(parent, 'instance-'));
-    writeFileSync(join(cwd, 'api.key'), apiKey);
-    const script = service.script
-      .replace(/\b3000\b/g, port)
-      .replace(/\b8016\b/g, String(await freePort()))
-      .replace(documentedUrl, nodeUrl);
-    // The shell becomes the agent, so that an interrupted test leaves no process behind.
-    const command = `cg() { exec '${process.execPath}' '${cg}' "$@"; }\n${script}`;
-    const env = { BUILD: build, CG_AGENT_INSTANCE: `pod-${port}`, HOME: cwd, TMPDIR: cwd };
-    const call = service.protocol === 'grpc' ? tryGrpcCall : tryGet;
-    return new ServiceInstance(
-      () => new Program('bash', ['-c', command], { cwd, env }),
-      () => call(`http://127.0.0.1:${port}`),
-    );
-  }
-
-  /** Waits for an unbroken run of new responses with this text, most of which are fast. */
-  async untilServes(text: string, maxDurationMs: number): Promise<void> {
-    this.#responses = [];
-    await this.#agent.until(
-      `it serves ${text}`,
-      () => {
-        const good = this.#responses.slice(-requiredResponses).filter(({ body }) => body?.includes(text));
-        const fast = good.filter(({ durationMs }) => durationMs < maxDurationMs);
-        return good.length === requiredResponses && fast.length > requiredResponses / 2;
-      },
-      startTimeoutMs,
-    );
-  }
-
-  /** The agent exits when its service crashes. This starts it again, as a supervisor would. */
-  async restartIfCrashed(): Promise<void> {
-    if (!this.#agent.output.includes(' exited with code ')) return;
-    await this.#agent.exited;
-    this.#agent = this.launch();
-  }
-
-  async stop(): Promise<void> {
-    clearInterval(this.#traffic);
-    await this.#agent.stop('SIGTERM');
-  }
+/** The agent exits when its service crashes. Only the last change may cause that, so no supervisor hides other crashes. */
+export async function restartIfCrashed({ program }: RunningService): Promise<void> {
+  if (!program.current.output.includes(' exited with code ')) return;
+  await program.current.exited;
+  program.start();
 }
 
 /** Returns the encoded response, which a failed call does not have. */

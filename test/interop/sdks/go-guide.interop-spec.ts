@@ -5,8 +5,8 @@ import { freePort } from '../../support/common/free-port';
 import { parseSessionSteps } from '../../support/docs/documented-session';
 import { GuideReader, readGuide, shellStep } from '../../support/docs/guide-reader';
 import { NodeProcess } from '../../support/node/node-process';
+import { Program, tryGet } from '../../support/processes/program';
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
-import { Program, tryGet } from '../tools/program';
 
 /** The guide leaves its service running. This lets it write the cache before the shell stops it, and keeps the key. */
 const prepareShell = shellStep(`

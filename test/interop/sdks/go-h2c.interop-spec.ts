@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ScriptedNode } from '../../../libs/client/test/scripted-node';
 import { freePort } from '../../support/common/free-port';
+import { Program } from '../../support/processes/program';
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { install } from '../tools/install';
-import { Program } from '../tools/program';
 
 interface Outcome {
   /** The HTTP version and the status of each response. */

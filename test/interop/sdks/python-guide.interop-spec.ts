@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { parseSessionSteps } from '../../support/docs/documented-session';
 import { GuideReader, readGuide, shellStep } from '../../support/docs/guide-reader';
 import { NodeProcess } from '../../support/node/node-process';
+import { Program } from '../../support/processes/program';
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
-import { Program } from '../tools/program';
 
 /** A change reaches the cache file a second later, so the shell waits for that before it stops the service. */
 const prepareShell = shellStep(`

@@ -1,7 +1,9 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort } from '../../support/common/free-port';
-import { Program } from '../tools/program';
+import { Program } from '../../support/processes/program';
+import { SupervisedProgram, type SupervisionOptions } from '../../support/processes/supervised-program';
+import { getRoot, Traffic, type WorkResult } from '../../support/processes/traffic';
 
 /** Each instance has its own empty working directory, and a free port on 127.0.0.1. */
 export interface InstanceAddress {
@@ -23,53 +25,41 @@ export interface SdkService {
   work?(address: InstanceAddress, signal: AbortSignal): Promise<string | undefined>;
 }
 
-interface StartOptions {
+interface StartOptions extends Pick<SupervisionOptions, 'restartDelayMs'> {
   readonly parent: string;
   readonly env: Readonly<Record<string, string>>;
+  /** Defaults to a free port. */
+  readonly port?: number;
+  readonly workIntervalMs?: number;
 }
 
-const workIntervalMs = 500;
-/** Callers are patient, so the SDK must notice a hang by itself. */
-const workTimeoutMs = 120_000;
 /** A service that fails half of its work passes this many in a row about once in 30,000 tries. */
 const requiredResults = 15;
 
 const nameAt = (port: number): string => `pod-${port}`;
 
-async function getRoot({ port }: InstanceAddress, signal: AbortSignal): Promise<string | undefined> {
-  // A new connection can reach any worker.
-  const response = await fetch(`http://127.0.0.1:${port}/`, { signal, headers: { connection: 'close' } });
-  const body = await response.text();
-  return response.ok ? body : undefined;
-}
-
 /** One instance of a service, under steady work. */
 export class RunningService {
-  #results: (string | undefined)[] = [];
-  readonly #traffic: NodeJS.Timeout;
-  readonly #stopped = new AbortController();
-
   private constructor(
-    readonly program: Program,
+    readonly program: SupervisedProgram,
     readonly address: InstanceAddress,
-    work: (signal: AbortSignal) => Promise<string | undefined>,
-  ) {
-    this.#traffic = setInterval(() => {
-      void work(AbortSignal.any([this.#stopped.signal, AbortSignal.timeout(workTimeoutMs)]))
-        .catch(() => undefined)
-        .then((result) => this.#results.push(result));
-    }, workIntervalMs);
-  }
+    /** The environment of its script. */
+    readonly variables: Readonly<Record<string, string>>,
+    private readonly traffic: Traffic,
+  ) {}
 
   static async start(
-    { script, work = getRoot }: Pick<SdkService, 'script' | 'work'>,
-    { parent, env }: StartOptions,
+    { script, work = ({ port }, signal) => getRoot(port, signal) }: Pick<SdkService, 'script' | 'work'>,
+    { parent, env, restartDelayMs, workIntervalMs = 500, ...options }: StartOptions,
   ): Promise<RunningService> {
-    const port = await freePort();
+    const port = options.port ?? (await freePort());
     const cwd = mkdtempSync(join(parent, 'instance-'));
     const variables = { ...env, PORT: String(port), CG_INSTANCE: nameAt(port), HOME: cwd, TMPDIR: cwd };
-    const program = new Program('bash', ['-ec', script], { cwd, env: variables });
-    return new RunningService(program, { cwd, port }, (signal) => work({ cwd, port }, signal));
+    const launch = (): Program => new Program('bash', ['-ec', script], { cwd, env: variables });
+    const program = new SupervisedProgram(launch, { restartDelayMs });
+    program.start();
+    const traffic = new Traffic(workIntervalMs, (signal) => work({ cwd, port }, signal));
+    return new RunningService(program, { cwd, port }, variables, traffic);
   }
 
   get name(): string {
@@ -77,26 +67,32 @@ export class RunningService {
   }
 
   /** Waits for an unbroken run of new failures. */
-  async untilFails(): Promise<void> {
-    this.#results = [];
-    await this.program.until(
-      'it fails',
-      () => this.#results.slice(-requiredResults).filter((result) => result === undefined).length === requiredResults,
-    );
+  untilFails(): Promise<void> {
+    return this.untilResults('it fails', requiredResults, (results) => results.every(({ body }) => body === undefined));
   }
 
   /** Waits for an unbroken run of new results with this text. */
-  async untilServes(text: string, count = requiredResults): Promise<void> {
-    this.#results = [];
-    await this.program.until(
-      `it serves ${text}`,
-      () => this.#results.slice(-count).filter((result) => result?.includes(text)).length === count,
+  untilServes(text: string, count = requiredResults): Promise<void> {
+    return this.untilResults(`it serves ${text}`, count, (results) =>
+      results.every(({ body }) => body?.includes(text)),
     );
   }
 
+  /** Waits until there are `count` new results, and the latest `count` are as expected. */
+  async untilResults(
+    description: string,
+    count: number,
+    areExpected: (results: readonly WorkResult[]) => boolean,
+    timeoutMs?: number,
+  ): Promise<void> {
+    const { results } = this.traffic;
+    const neededLength = results.length + count;
+    const isReached = (): boolean => results.length >= neededLength && areExpected(results.slice(-count));
+    await this.program.until(description, isReached, timeoutMs);
+  }
+
   async stop(): Promise<void> {
-    clearInterval(this.#traffic);
-    this.#stopped.abort();
-    await this.program.stop();
+    this.traffic.stop();
+    await this.program.kill();
   }
 }

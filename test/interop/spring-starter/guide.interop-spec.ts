@@ -5,10 +5,10 @@ import { freePort } from '../../support/common/free-port';
 import { parseSessionSteps } from '../../support/docs/documented-session';
 import { GuideReader, readGuide, shellStep } from '../../support/docs/guide-reader';
 import { NodeProcess } from '../../support/node/node-process';
+import { Program, tryGet } from '../../support/processes/program';
 import { describeUnless, itUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { springVersions } from '../clients/spring-boot-service';
 import { fastJvmStart, installFromCondaForge } from '../tools/install';
-import { Program, tryGet } from '../tools/program';
 import { codeBlock, page, pomWithDocumentedDependency } from './java-guide';
 
 jest.setTimeout(15 * 60_000);

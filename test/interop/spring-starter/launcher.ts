@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../../support/common/free-port';
+import { Program } from '../../support/processes/program';
 import type { SpringVersion } from '../clients/spring-boot-service';
 import { springVersions } from '../clients/spring-boot-service';
 import { fastJvmStart } from '../tools/install';
-import { Program } from '../tools/program';
 import type { Library } from './class-paths';
 import { buildStarter, installService } from './class-paths';
 

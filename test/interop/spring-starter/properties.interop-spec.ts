@@ -9,11 +9,11 @@ import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
 import { NodeProcess } from '../../support/node/node-process';
+import { tryGet } from '../../support/processes/program';
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { springVersions } from '../clients/spring-boot-service';
 import { GreetingProject } from '../sdks/greeting-project';
 import { generateRepository } from '../spring-repositories/generate-repository';
-import { tryGet } from '../tools/program';
 import { fullShopLibraries } from './class-paths';
 import type { Application, Properties } from './launcher';
 import { Launcher, variants } from './launcher';

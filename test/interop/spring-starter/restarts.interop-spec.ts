@@ -6,10 +6,11 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
 import { eventually } from '../../support/common/eventually';
 import { NodeProcess } from '../../support/node/node-process';
+import { Haproxy, withoutHaproxy } from '../../support/processes/haproxy';
+import type { Traffic } from '../../support/processes/traffic';
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { springVersions } from '../clients/spring-boot-service';
 import { GreetingProject } from '../sdks/greeting-project';
-import { Balancer, withoutHaproxy } from './balancer';
 import { buildStarter, installService } from './class-paths';
 import type { ShopOptions } from './supervised-shop';
 import { fewestReadySince, SupervisedShop } from './supervised-shop';
@@ -58,7 +59,7 @@ describeUnless(
     }
 
     async function stopShops(): Promise<void> {
-      await Promise.all(shops.map((shop) => shop.stop()));
+      await Promise.all(shops.map(({ program }) => program.kill()));
       shops = [];
     }
 
@@ -68,7 +69,8 @@ describeUnless(
 
     describe('as eight instances behind HAProxy', () => {
       let project: GreetingProject;
-      let balancer: Balancer;
+      let haproxy: Haproxy;
+      let traffic: Traffic;
       let startedAtMs: number;
 
       beforeAll(async () => {
@@ -76,7 +78,12 @@ describeUnless(
         project = await GreetingProject.create(admin, 'eight instances');
         for (let count = 0; count < 8; count++) await launch(project.apiKey, { isImportInVariable: count < 4 });
         await untilAllServe('Hello');
-        balancer = await Balancer.start(directory, shops);
+        haproxy = await Haproxy.start({
+          probePath: '/actuator/health/readiness',
+          probesQuickly: true,
+          backends: shops,
+        });
+        traffic = haproxy.startTraffic(100);
       });
       beforeEach(() => {
         startedAtMs = Date.now();
@@ -84,11 +91,11 @@ describeUnless(
       });
       afterAll(async () => {
         await stopShops();
-        await balancer.stop();
+        await haproxy.stop();
       });
 
       async function expectNoFailedRequest(change: string, minReady: number): Promise<void> {
-        const { sent, failed } = await balancer.takeCounts();
+        const { sent, failed } = await traffic.takeCounts();
         const fewestReady = fewestReadySince(shops, startedAtMs);
         const seconds = Math.round((Date.now() - startedAtMs) / 1_000);
         process.stdout.write(`${change}: at least ${fewestReady} ready, ${failed} of ${sent} failed, ${seconds} s\n`);
@@ -141,14 +148,14 @@ describeUnless(
         await untilAllServe('Hello');
         await project.publish({ text: 'Hi' });
         const shop = await eventually('one drains', () =>
-          shops.find(({ output }) => output.includes('Refusing traffic')),
+          shops.find(({ program }) => program.output.includes('Refusing traffic')),
         );
 
-        await shop.terminate();
+        await shop.program.interrupt('SIGTERM');
         await shop.untilServing('Hi');
 
         expect(shop.exitCodes).toEqual([143]);
-        expect(shop.output).not.toMatch(/Cannot|No node|Exception|Exiting/);
+        expect(shop.program.output).not.toMatch(/Cannot|No node|Exception|Exiting/);
       });
     });
   },

@@ -1,10 +1,9 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
-import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
+import { Program, tryGet } from '../../support/processes/program';
+import { SupervisedProgram } from '../../support/processes/supervised-program';
 import { fastJvmStart } from '../tools/install';
-import { Program, tryGet } from '../tools/program';
 
 export interface ShopOptions {
   readonly name: string;
@@ -23,21 +22,20 @@ interface ReadinessChange {
 
 const restartDelayMs = 1_000;
 
-/** One instance of `SlowShop.java`, which is started again after every exit, as with systemd's `Restart=always`. */
+/** One instance of `SlowShop.java` under a supervisor. */
 export class SupervisedShop {
   /** One for each process that has ended. */
   readonly exitCodes: (number | null)[] = [];
-  readonly #processes: Program[] = [];
+  readonly program: SupervisedProgram;
   readonly #exits: ReadinessChange[] = [];
-  readonly #supervision: Promise<void>;
-  #isStopped = false;
 
   private constructor(
     readonly name: string,
     readonly port: number,
     launch: () => Program,
   ) {
-    this.#supervision = this.#supervise(launch);
+    this.program = new SupervisedProgram(launch, { restartDelayMs, onExit: (code) => this.#recordExit(code) });
+    this.program.start();
   }
 
   static async launch(options: ShopOptions): Promise<SupervisedShop> {
@@ -68,13 +66,8 @@ export class SupervisedShop {
     return new SupervisedShop(name, port, () => new Program('java', args, { cwd, env }));
   }
 
-  /** The output of all its processes. */
-  get output(): string {
-    return this.#processes.map(({ output }) => output).join('');
-  }
-
   get readinessChanges(): readonly ReadinessChange[] {
-    const printed = Array.from(this.output.matchAll(/^readiness (\w+) (\d+)\n/gm), ([, state, time]) => ({
+    const printed = Array.from(this.program.output.matchAll(/^readiness (\w+) (\d+)\n/gm), ([, state, time]) => ({
       isReady: state === 'ACCEPTING_TRAFFIC',
       atMs: Number(time),
     }));
@@ -86,32 +79,14 @@ export class SupervisedShop {
   }
 
   async untilServing(text: string): Promise<void> {
-    const isServing = async (seen: (output: string) => string): Promise<boolean> => {
-      seen(this.output.slice(-3_000));
-      return this.isReadyAt(Date.now()) && (await tryGet(`http://127.0.0.1:${this.port}`)) === text;
-    };
-    await eventually(`${this.name} serves ${text}`, isServing, 10 * 60_000);
+    const isServing = async (): Promise<boolean> =>
+      this.isReadyAt(Date.now()) && (await tryGet(`http://127.0.0.1:${this.port}`)) === text;
+    await this.program.until(`${this.name} serves ${text}`, isServing, 10 * 60_000);
   }
 
-  /** Sends SIGTERM to the current process, and waits for its exit. The supervisor starts another one. */
-  async terminate(): Promise<void> {
-    await this.#processes.at(-1)?.stop('SIGTERM');
-  }
-
-  async stop(): Promise<void> {
-    this.#isStopped = true;
-    await this.#processes.at(-1)?.stop();
-    await this.#supervision;
-  }
-
-  async #supervise(launch: () => Program): Promise<void> {
-    while (!this.#isStopped) {
-      const program = launch();
-      this.#processes.push(program);
-      this.exitCodes.push(await program.exited);
-      this.#exits.push({ isReady: false, atMs: Date.now() });
-      await wait(restartDelayMs);
-    }
+  #recordExit(code: number | null): void {
+    this.exitCodes.push(code);
+    this.#exits.push({ isReady: false, atMs: Date.now() });
   }
 }
 

@@ -1,7 +1,7 @@
 import { freePort } from '../../support/common/free-port';
+import { Program, tryGet } from '../../support/processes/program';
 import { withoutTools } from '../../support/runner/skip-reasons';
 import { installFromCondaForge } from './install';
-import { Program, tryGet } from './program';
 
 export const withoutConsul = withoutTools('micromamba', 'flock');
 

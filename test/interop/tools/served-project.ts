@@ -7,7 +7,7 @@ import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
 import { NodeProcess } from '../../support/node/node-process';
-import { Program, tryGet } from './program';
+import { Program, tryGet } from '../../support/processes/program';
 
 export type Configs = Readonly<Record<string, unknown>>;
 

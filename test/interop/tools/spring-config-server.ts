@@ -2,9 +2,9 @@ import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { freePort } from '../../support/common/free-port';
+import { Program } from '../../support/processes/program';
 import { withoutTools } from '../../support/runner/skip-reasons';
 import { fastJvmStart, installJava } from './install';
-import { Program } from './program';
 
 export const withoutJava = withoutTools('java', 'javac', 'mvn', 'flock');
 

@@ -5,10 +5,10 @@ import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/
 import { GreetingProject } from '../../interop/sdks/greeting-project';
 import { codeBlock, pomWithDocumentedDependency } from '../../interop/spring-starter/java-guide';
 import { cache, fastJvmStart } from '../../interop/tools/install';
-import { Program, tryGet } from '../../interop/tools/program';
 import { freePort } from '../../support/common/free-port';
 import { documentedUrl } from '../../support/docs/documented-session';
 import { NodeProcess } from '../../support/node/node-process';
+import { Program, tryGet } from '../../support/processes/program';
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
 
 /** The first build downloads Spring Boot and Maven's plugins. */

@@ -1,10 +1,11 @@
-import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../common/eventually';
 import { freePort } from '../common/free-port';
+import { Program } from '../processes/program';
+import { SupervisedProgram } from '../processes/supervised-program';
 import { CommandLine } from './command-line';
-import { killProcessesIn, Supervisor } from './supervision';
+import { killProcessesIn } from './supervision';
 
 export interface AppOptions {
   readonly urls: readonly string[];
@@ -25,8 +26,7 @@ export interface AppInstance {
   readonly name: string;
   readonly port: number;
   readonly readyPort: number;
-  agent: Supervisor;
-  isRemoved: boolean;
+  readonly agent: SupervisedProgram;
 }
 
 interface ServiceEvent {
@@ -101,7 +101,7 @@ export class RestartingApp {
   /** Adds the agents' logs to the message of a timeout. */
   async waitUntil(description: string, condition: () => boolean | Promise<boolean>): Promise<void> {
     await eventually(description, (seen) => {
-      seen(this.instances.map(({ name, agent }) => `\n--- ${name}\n${agent.err.slice(-1_500)}`).join(''));
+      seen(this.instances.map(({ name, agent }) => `\n--- ${name}\n${agent.output.slice(-1_500)}`).join(''));
       return condition();
     });
   }
@@ -121,15 +121,13 @@ export class RestartingApp {
 
   /** Replaces an instance as Kubernetes replaces a pod: under a new name. */
   async replace(instance: AppInstance): Promise<AppInstance> {
-    instance.isRemoved = true;
     await instance.agent.stop();
     this.instances = this.instances.filter((other) => other !== instance);
     return this.#add(instance.port, instance.readyPort);
   }
 
   async close(): Promise<void> {
-    for (const instance of this.instances) instance.isRemoved = true;
-    await Promise.all(this.instances.map(({ agent }) => agent.stop('SIGKILL')));
+    await Promise.all(this.instances.map(({ agent }) => agent.kill()));
     killProcessesIn(this.shell);
     this.shell.remove();
   }
@@ -141,22 +139,14 @@ export class RestartingApp {
 
   #add(port: number, readyPort: number): AppInstance {
     const address = { name: `web-${++this.#createdCount}`, port, readyPort };
-    const instance = { ...address, agent: this.#startAgent(address), isRemoved: false };
+    const agent = new SupervisedProgram(() => this.#startAgent(address), { restartDelayMs: supervisorDelayMs });
+    agent.start();
+    const instance = { ...address, agent };
     this.instances = [...this.instances, instance];
-    void this.#supervise(instance);
     return instance;
   }
 
-  async #supervise(instance: AppInstance): Promise<void> {
-    for (;;) {
-      await instance.agent.exited;
-      await new Promise((resolve) => setTimeout(resolve, supervisorDelayMs).unref());
-      if (instance.isRemoved) return;
-      instance.agent = this.#startAgent(instance);
-    }
-  }
-
-  #startAgent({ name, port, readyPort }: Pick<AppInstance, 'name' | 'port' | 'readyPort'>): Supervisor {
+  #startAgent({ name, port, readyPort }: Pick<AppInstance, 'name' | 'port' | 'readyPort'>): Program {
     const { urls, apiKey, startMs, flags = ['--optional-keys', 'mail'], cg, sdk } = this.options;
     const identity = ['--url', urls.join(), '--api-key-file', 'key', '--app', 'web', '--instance', name];
     const restart = ['--keys', 'env', '--restart', '--health', `http://127.0.0.1:${port}/health`];
@@ -169,6 +159,6 @@ export class RestartingApp {
     const sdkOptions = { urls, apiKey, app: 'web', instance: name };
     const sdkVariables = sdk === undefined ? {} : { SDK: sdk, SDK_OPTIONS: JSON.stringify(sdkOptions) };
     const env = { ...options.env, ...sdkVariables, NAME: name, PORT: String(port), START_MS: String(startMs) };
-    return new Supervisor(spawn(program, programArgs, { ...options, env, detached: true }));
+    return new Program(program, programArgs, { cwd: this.shell.folder, env });
   }
 }

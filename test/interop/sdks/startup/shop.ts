@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -11,6 +10,7 @@ import type { RolloutDto } from '../../../../apps/server/src/delivery/rollouts/a
 import type { Administrator } from '../../../cluster/clients/administrator';
 import { poll } from '../../../cluster/drills/drill';
 import { CommandLine, type CommandOutput } from '../../../support/cli/command-line';
+import { Program } from '../../../support/processes/program';
 import { type InstanceAddress, RunningService } from '../running-service';
 import { documented, installFrameworks, type Setup, type ShopApp } from './shop-apps';
 import type { ShopDatabase } from './shop-database';
@@ -34,6 +34,7 @@ const publicHost = 'shop.example.com';
 const passwordSecret = 'env.DB_PASSWORD';
 const verdictTimeoutMs = 8 * 60_000;
 const pollIntervalMs = 2_000;
+const restartDelayMs = 3_000;
 const cgPath = join(process.cwd(), 'dist/apps/cli/cg.js');
 
 /** The agent's probes use the address as the host, and customers use the public name. */
@@ -44,21 +45,10 @@ async function visit({ port }: InstanceAddress, signal: AbortSignal): Promise<st
   return response.statusCode === 200 ? body : undefined;
 }
 
-/** Returns a script that restarts the command when it exits, unless the file `stopped` exists. */
-function supervise(command: string, cronJob: string | undefined): string {
-  return `
-    cp -R "$SOURCE"/. .
-    echo "$API_KEY" > api.key
-    cg() { exec '${process.execPath}' '${cgPath}' "$@"; }
-    ${cronJob === undefined ? '' : `while sleep 8; do ${cronJob} || true; done &`}
-    while true; do
-      ${command.replaceAll('8000', '$PORT')} &
-      echo $! > pid
-      wait $! || true
-      sleep 3
-      while [ -e stopped ]; do sleep 1; done
-    done`;
-}
+/** The shell becomes the command, so that the supervisor's signals reach it. */
+const toScript = (command: string): string => `
+  [ -e api.key ] || { cp -R "$SOURCE"/. .; echo "$API_KEY" > api.key; }
+  exec ${command.replaceAll('8000', '$PORT')}`;
 
 /** A project with the config `env`, and the instances of an app that use it, under steady traffic. */
 export class Shop {
@@ -67,6 +57,7 @@ export class Shop {
   hasCustomers = true;
   readonly #name = `shop-${randomUUID()}`;
   readonly #shell: CommandLine;
+  readonly #cronJobs: Program[] = [];
   #projectId = '';
 
   constructor(
@@ -95,17 +86,19 @@ export class Shop {
       CG_API_KEY_FILE: 'api.key',
       CG_APP: 'shop',
     };
-    const agent = 'cg agent --api-key-file api.key --instance "$CG_INSTANCE" --app shop --keys env --cache-dir cache';
+    const flags = '--api-key-file api.key --instance "$CG_INSTANCE" --app shop --keys env --cache-dir cache';
+    const agent = `'${process.execPath}' '${cgPath}' agent ${flags}`;
     const command = setup === 'SDK alone' ? app.command : `${agent} --restart ${app.behindAgent}`;
     const work: typeof visit = async (...args) => (this.hasCustomers ? visit(...args) : undefined);
-    const service = { script: supervise(command, cronJob), work };
+    const service = { script: toScript(command), work };
     while (this.instances.length < instanceCount)
-      this.instances.push(await RunningService.start(service, { parent: directory, env }));
+      this.instances.push(await RunningService.start(service, { parent: directory, env, restartDelayMs }));
+    if (cronJob !== undefined) this.#startCronJobs(cronJob);
     await Promise.all(this.instances.map((instance) => instance.untilServes('Hello', 1)));
   }
 
   async stop(): Promise<void> {
-    await Promise.all(this.instances.map((instance) => instance.stop()));
+    await Promise.all([...this.instances, ...this.#cronJobs].map((each) => each.stop()));
     this.#shell.remove();
   }
 
@@ -135,13 +128,11 @@ export class Shop {
 
   /** Stops the instances as a service manager would, and starts them again under the same names. */
   async restart(instances: readonly RunningService[] = this.instances, downtimeMs = 0): Promise<void> {
-    const folders = instances.map(({ address }) => address.cwd);
-    for (const folder of folders) {
-      writeFileSync(join(folder, 'stopped'), '');
-      process.kill(Number(readFileSync(join(folder, 'pid'), 'utf8')), 'SIGTERM');
-    }
-    await wait(downtimeMs);
-    for (const folder of folders) rmSync(join(folder, 'stopped'));
+    const restarts = instances.map(async ({ program }) => {
+      await Promise.all([program.stop().then(() => wait(restartDelayMs)), wait(downtimeMs)]);
+      program.start();
+    });
+    await Promise.all(restarts);
   }
 
   /** Returns the instances that hold the candidates of the rollout. */
@@ -175,6 +166,12 @@ export class Shop {
   async suspects(): Promise<readonly number[]> {
     const path = `/v1/activity?worse=true&projectId=${this.#projectId}`;
     return (await this.#get<{ items: { index: number }[] }>(path)).items.map(({ index }) => index);
+  }
+
+  #startCronJobs(command: string): void {
+    const loop = `while sleep 8; do ${command}; done`;
+    for (const { address, variables } of this.instances)
+      this.#cronJobs.push(new Program('bash', ['-c', loop], { cwd: address.cwd, env: variables }));
   }
 
   async #storeSettings(): Promise<void> {

@@ -11,7 +11,7 @@ export class Reaper {
 
   constructor() {
     // Detached, so that neither Ctrl-C nor closing the terminal reaches it.
-    this.#child = spawn(process.execPath, [join(process.cwd(), 'test/cluster/processes/reaper-program.cjs')], {
+    this.#child = spawn(process.execPath, [join(process.cwd(), 'test/support/processes/reaper-program.cjs')], {
       detached: true,
       stdio: ['pipe', 'ignore', 'inherit'],
     });
