@@ -35,9 +35,8 @@ class Customers {
 async function countAcrossFailures(staged: StagedProject, customers: Customers): Promise<void> {
   const { cluster } = staged;
   await wait(settleMs);
-  const id = await staged.start('service', stages);
-  const control = (action: string) => cluster.admin.do('POST', `/v1/rollouts/${id}/${action}`, {});
-  const read = async () => (await cluster.admin.do('GET', `/v1/rollouts/${id}?series=true`)) as unknown as RolloutDto;
+  const rollout = await staged.start('service', stages);
+  const read = (): Promise<RolloutDto> => rollout.get('?series=true');
   const visitAndCompare = async (): Promise<void> => {
     await wait(settleMs);
     await customers.visit();
@@ -46,11 +45,11 @@ async function countAcrossFailures(staged: StagedProject, customers: Customers):
       return JSON.stringify(seen({ with: row?.with, without: row?.without })) === JSON.stringify(customers.seen);
     });
   };
-  await control('pause');
+  await rollout.control('pause');
   await visitAndCompare();
-  await control('resume');
-  await staged.waitFor(id, 'is in its second stage', ({ stage }) => stage === 2);
-  await control('pause');
+  await rollout.control('resume');
+  await rollout.until('is in its second stage', ({ stage }) => stage === 2);
+  await rollout.control('pause');
   await visitAndCompare();
 
   await (await cluster.leader()).kill();
@@ -58,7 +57,7 @@ async function countAcrossFailures(staged: StagedProject, customers: Customers):
   await visitAndCompare();
   expect(customers.seen).toEqual({ with: { all: 350, bad: 7 }, without: { all: 450, bad: 9 } });
 
-  await control('halt');
+  await rollout.control('halt');
   await wait(settleMs);
   await customers.visit();
   await eventually(

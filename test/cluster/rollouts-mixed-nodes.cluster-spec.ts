@@ -8,7 +8,7 @@ import { describeUnless } from '../support/runner/skip-reasons';
 import { buildRelease, previousRelease as release, releasedBuilds, withoutRelease } from './builds/released-build';
 import { withCluster } from './processes/cluster-of-processes';
 import { waitForVersion } from './rollouts/mixed-builds';
-import { hasEnded, StagedProject } from './rollouts/staged-project';
+import { StagedProject } from './rollouts/staged-project';
 
 const stages = [10, 50, 100].map((percent) => ({ percent, seconds: 1 }));
 
@@ -25,20 +25,21 @@ async function rollOutThrough(staged: StagedProject, nodeId: string): Promise<vo
   };
   try {
     for (const name of ['eu-1', 'eu-2', 'us-1', 'us-2']) await connect(name);
-    const finished = await staged.waitFor(await staged.start(good, stages), 'has ended', hasEnded);
+    const goodRollout = await staged.start(good, stages);
+    const finished = await goodRollout.untilEnded();
     expect(finished).toMatchObject({ state: 'finished', apps: [{ holders: 4 }] });
     expect(JSON.stringify(finished)).not.toContain('unread');
 
-    const id = await staged.start(
+    const badRollout = await staged.start(
       bad,
       [10, 100].map((percent) => ({ percent, seconds: 600 })),
     );
-    let holder = await eventually(() => instances.find(({ held }) => held?.id === id));
+    let holder = await eventually(() => instances.find(({ held }) => held?.id === badRollout.id));
     for (let crashes = 0; crashes < 2; crashes++) {
       await holder.crash();
       holder = await connect(holder.identity.instance);
     }
-    expect(await staged.waitFor(id, 'has ended', hasEnded)).toMatchObject({
+    expect(await badRollout.untilEnded()).toMatchObject({
       state: 'halted',
       reason: expect.stringContaining(holder.identity.instance),
       apps: [{ holders: 1 }],

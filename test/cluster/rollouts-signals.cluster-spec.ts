@@ -9,7 +9,6 @@ import { buildRelease, releasedBuilds, previousRelease as release, withoutReleas
 import { withCluster } from './processes/cluster-of-processes';
 import { engines } from './rollouts/engines';
 import { key, startAgent, waitForVersion, withStagedProject } from './rollouts/mixed-builds';
-import { hasEnded } from './rollouts/staged-project';
 import type { StagedProject } from './rollouts/staged-project';
 import { WebApp } from './rollouts/web-app';
 import type { WebAppOptions } from './rollouts/web-app';
@@ -39,7 +38,8 @@ async function expectAgentRejection(staged: StagedProject): Promise<void> {
     const path = `/v1/projects/${staged.project.projectId}/rollout-previews`;
     return (await staged.send('POST', path, { keys: [key] })).status === 200;
   });
-  const { reason } = await staged.waitFor(await staged.start(key, longStage), 'has ended', hasEnded);
+  const rollout = await staged.start(key, longStage);
+  const { reason } = await rollout.untilEnded();
   expect(reason).toContain('released-agent/strict rejected the change');
   expect(starts()).toEqual(['initial']);
 }
@@ -97,7 +97,7 @@ async function replaceLeaderDuringRollouts(staged: StagedProject): Promise<void>
   // A new leader that forgot the debts would pass these stages.
   await errors.waitUntilOverdue(failedResponses);
   await refusals.waitUntilOverdue(refusedRequests);
-  expect(await staged.get(late.rolloutId)).toMatchObject({ state: 'running' });
+  expect(await late.rollout.get()).toMatchObject({ state: 'running' });
 
   const leader = await cluster.leader();
   await leader.kill();

@@ -8,6 +8,7 @@ import { eventually } from '../support/common/eventually';
 import { fastDirectory } from '../support/postgres/postgres-directory';
 import { describeUnless } from '../support/runner/skip-reasons';
 import { buildRelease, releasedBuilds, previousRelease as release, withoutRelease } from './builds/released-build';
+import { Rollout } from './clients/rollout';
 import { engines } from './rollouts/engines';
 import {
   fragileKey,
@@ -20,7 +21,6 @@ import {
   waitForVersion,
   withStagedProject,
 } from './rollouts/mixed-builds';
-import { hasEnded } from './rollouts/staged-project';
 import type { StagedProject } from './rollouts/staged-project';
 import { sampleBySeed } from './seed';
 import { hangTimeoutMs } from './timeout';
@@ -61,22 +61,22 @@ async function startFleet(staged: StagedProject) {
 
 type MixedFleet = Awaited<ReturnType<typeof startFleet>>;
 
-async function startPaused(staged: StagedProject, configKey: string): Promise<string> {
-  const id = await staged.start(configKey, stages);
-  await staged.control(id, 'pause');
-  return id;
+async function startPaused(staged: StagedProject, configKey: string): Promise<Rollout> {
+  const rollout = await staged.start(configKey, stages);
+  await rollout.control('pause');
+  return rollout;
 }
 
 /** Every instance must have switched exactly once. */
-async function expectFinish(staged: StagedProject, id: string, { services, histories, countReached }: MixedFleet) {
-  expect(await staged.waitFor(id, 'has ended', hasEnded)).toMatchObject({ state: 'finished', reason: null });
+async function expectFinish(rollout: Rollout, { services, histories, countReached }: MixedFleet) {
+  expect(await rollout.untilEnded()).toMatchObject({ state: 'finished', reason: null });
   await eventually(() => countReached() === 12 && services.every(({ config }) => config.version(key) === 2));
   expect(histories()).toEqual(Array(12).fill(switched));
 }
 
 /** The controls would count as lost too if the released library did not report for them. */
-async function expectHaltAfterOneCrash(staged: StagedProject, id: string, { fragile }: MixedFleet) {
-  const { state, stage, reason } = await staged.waitFor(id, 'has ended', hasEnded);
+async function expectHaltAfterOneCrash(rollout: Rollout, { fragile }: MixedFleet) {
+  const { state, stage, reason } = await rollout.untilEnded();
   const crashed = fragile.filter(({ hasCrashed }) => hasCrashed()).map(({ instance }) => instance);
   expect({ state, stage, reason, crashes: crashed.length }).toEqual({
     state: 'halted',
@@ -104,27 +104,26 @@ async function expectHealthFromAllClients(staged: StagedProject, { services }: M
 async function rollOutToMixedFleet(staged: StagedProject): Promise<void> {
   const { admin } = staged.cluster;
   const fleet = await startFleet(staged);
-  const { id: requestId, hash } = await admin.do('POST', '/v1/requests', staged.toRequest(key, stages));
-  const good = String(requestId);
+  const good = await Rollout.open(admin, staged.toRequest(key, stages));
   const startRanked = (count: number, from: number, to: number) => {
     const names = namesOf(1_000).filter((instance) => {
-      const share = rankOf(good, { app: 'growing', instance }) / maxRank;
+      const share = rankOf(good.id, { app: 'growing', instance }) / maxRank;
       return share > from && share < to;
     });
     return Promise.all(names.slice(0, count).map((name) => startService(connectReleased, staged, 'growing', name)));
   };
   // High ranks put this app's cut above all instances that start later.
   const early = await startRanked(2, 0.9, 1);
-  await admin.do('POST', '/v1/rollouts', { requestId, hash });
-  await staged.control(good, 'pause');
+  await good.start();
+  await good.control('pause');
   const growing = [early, await startRanked(1, 0, 0.1), await startRanked(17, 0.1, 0.9)];
 
   for (const { startWork } of fleet.fragile) startWork();
-  await expectHaltAfterOneCrash(staged, await staged.start(fragileKey, stages), fleet);
+  await expectHaltAfterOneCrash(await staged.start(fragileKey, stages), fleet);
 
   expect(growing.map((batch) => batch.filter(({ seen }) => seen.includes('candidate')).length)).toEqual([1, 1, 0]);
   expect(fleet.countReached()).toBe(2);
-  expect(await staged.get(good)).toMatchObject({
+  expect(await good.get()).toMatchObject({
     bystanders: [],
     apps: [
       { app: 'growing', total: 20, holders: 2 },
@@ -132,8 +131,8 @@ async function rollOutToMixedFleet(staged: StagedProject): Promise<void> {
       { app: 'released-agent', total: 2, holders: 1 },
     ],
   });
-  await staged.control(good, 'resume');
-  await expectFinish(staged, good, fleet);
+  await good.control('resume');
+  await expectFinish(good, fleet);
   expect([...fleet.services, ...growing.flat()].flatMap(({ warnings }) => warnings)).toEqual([]);
 }
 
@@ -150,15 +149,15 @@ async function upgradeDuringRollouts(staged: StagedProject): Promise<void> {
   await upgrade(first!);
   await upgrade(leader);
   expect(fleet.services.filter(({ config }) => config.reject('rejected', 'Too large.'))).toHaveLength(1);
-  expect((await staged.waitFor(rejected, 'has ended', hasEnded)).reason).toContain('Too large.');
+  expect((await rejected.untilEnded()).reason).toContain('Too large.');
   for (const { startWork } of fleet.fragile) startWork();
   await upgrade(last!);
   await waitForVersion(cluster, newestClusterVersion);
   expect(fleet.countReached()).toBe(2);
 
-  await staged.control(good, 'resume');
-  await expectFinish(staged, good, fleet);
-  await expectHaltAfterOneCrash(staged, crashing, fleet);
+  await good.control('resume');
+  await expectFinish(good, fleet);
+  await expectHaltAfterOneCrash(crashing, fleet);
   await expectHealthFromAllClients(staged, fleet);
   await cluster.waitForConvergence();
 }

@@ -6,10 +6,9 @@ import { aConsumer } from '../support/delivery/linked-projects';
 import { logIn, RemoteWorld } from '../support/node/remote-world';
 import type { TestProject } from '../support/node/remote-world';
 import { adminEmail, adminPassword } from './clients/administrator';
+import { Rollout } from './clients/rollout';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { engines } from './rollouts/engines';
-import { hasEnded } from './rollouts/staged-project';
-import type { RolloutView } from './rollouts/staged-project';
 import { hangTimeoutMs } from './timeout';
 
 type Service = LiveConfigs<{ kafka: string }>;
@@ -62,10 +61,9 @@ async function rollOutThroughFaults(cluster: ClusterOfProcesses, services: Servi
     for (const instance of ['web-1', 'web-2']) services.push(await startService(urls, consumer, instance));
   const countWith = (value: string): number => services.filter((config) => config.get('kafka') === value).length;
 
-  const { id, hash } = await admin.do('POST', `${secretPath}/rotations`, { value: 'new', stages, requireWork: false });
-  const rolloutPath = `/v1/rollouts/${String(id)}`;
-  await admin.do('POST', '/v1/rollouts', { requestId: id, hash });
-  await admin.do('POST', `${rolloutPath}/pause`, {});
+  const rollout = await Rollout.open(admin, { value: 'new', stages, requireWork: false }, `${secretPath}/rotations`);
+  await rollout.start();
+  await rollout.control('pause');
   await eventually('one instance of each consumer has the candidate', () => countWith('new') === consumers.length);
 
   const added = await addNodeWithoutLog(cluster, world);
@@ -76,20 +74,13 @@ async function rollOutThroughFaults(cluster: ClusterOfProcesses, services: Servi
   const read = await fetch(`${added.url}/v1/read/kafka`, { headers: { 'x-api-key': consumers[0]!.apiKey } });
   expect(await read.json()).toMatchObject({ content: 'old' });
 
-  await admin.do('POST', `${rolloutPath}/resume`, {});
+  await rollout.control('resume');
   const leader = await cluster.leader();
   await leader.kill();
   expect(countWith('old')).toBeGreaterThan(0);
   await cluster.leader();
   await leader.start();
-  const ended = await eventually(
-    'the rollout has ended',
-    async (seen) => {
-      const rollout = seen(await admin.do('GET', rolloutPath)) as unknown as RolloutView;
-      return hasEnded(rollout) && rollout;
-    },
-    hangTimeoutMs,
-  );
+  const ended = await rollout.untilEnded(hangTimeoutMs);
   expect(ended).toMatchObject({ state: 'finished', reason: null, apps: consumers.map(() => ({ holders: 2 })) });
   await eventually('all instances have the published value', () =>
     services.every((config) => config.get('kafka') === 'new' && config.version('kafka') === 2),

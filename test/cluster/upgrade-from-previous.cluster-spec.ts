@@ -180,7 +180,7 @@ async function restartWithReleasedClients(cluster: ClusterOfProcesses, project: 
   await project.waitUntilSettled();
 
   const stages = [50, 100].map((percent) => ({ percent, seconds: 20 }));
-  expect(await project.waitForEnd(await project.startRollout('hey', stages))).toMatchObject({ state: 'finished' });
+  expect(await project.rollOut('hey', stages)).toMatchObject({ state: 'finished' });
   await app.waitUntilAllServe('hey');
   await project.waitUntilSettled();
   expect(app.listStarts()).toHaveLength(8);
@@ -190,7 +190,7 @@ async function restartWithReleasedClients(cluster: ClusterOfProcesses, project: 
 
   // This shows that the node did see the requests, and so could have halted the harmless rollout.
   const longStages = [25, 100].map((percent) => ({ percent, seconds: 120 }));
-  const failing = await project.waitForEnd(await project.startRollout('failing', longStages));
+  const failing = await project.rollOut('failing', longStages);
   expect(failing).toMatchObject({ state: 'halted', reason: expect.stringContaining('responses failed') });
   await app.waitUntilAllServe('hey');
 }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import type { Rollout } from '../clients/rollout';
 import type { App } from './apps';
 import type { Deployment, Plan } from './deployment';
-import { poll } from './drill';
 import type { DrillResult } from './drill';
 import type { SupervisedService } from './supervised-service';
 
@@ -15,13 +15,13 @@ export class AppRollout {
     private readonly deployment: Deployment,
     private readonly app: App,
     private readonly revision: string,
-    private readonly id: string,
+    private readonly rollout: Rollout,
   ) {}
 
   static async start(deployment: Deployment, app: App, fields = {}, plan: Partial<Plan> = {}): Promise<AppRollout> {
     const revision = randomUUID();
-    const id = await deployment.startRollout({ apps: [app], revision, fields }, { seconds: 15, ...plan });
-    return new AppRollout(deployment, app, revision, id);
+    const rollout = await deployment.startRollout({ apps: [app], revision, fields }, { seconds: 15, ...plan });
+    return new AppRollout(deployment, app, revision, rollout);
   }
 
   /** The instances that have loaded the change. */
@@ -31,12 +31,11 @@ export class AppRollout {
 
   /** Also returns at the end of the rollout, or after a timeout. */
   untilStage(stage: number): Promise<RolloutDto> {
-    const isDone = (rollout: RolloutDto): boolean => rollout.stage >= stage || rollout.endedAt !== null;
-    return poll(() => this.deployment.rollout(this.id), isDone, timeoutMs, 2_000);
+    return this.rollout.pollUntilStage(stage, timeoutMs, 2_000);
   }
 
   async halt(): Promise<void> {
-    await this.deployment.cluster.admin.do('POST', `/v1/rollouts/${this.id}/halt`, {});
+    await this.rollout.control('halt');
   }
 
   async expectHalt(expected: RegExp, maxStage = 1): Promise<DrillResult> {

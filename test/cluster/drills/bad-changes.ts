@@ -1,9 +1,11 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
+import { poll } from '../../support/common/poll';
 import { replyText } from '../clients/request';
+import { hasEnded } from '../clients/rollout';
 import type { App } from './apps';
 import type { Deployment } from './deployment';
-import { formatSeconds, poll } from './drill';
+import { formatSeconds } from './drill';
 import type { Drill, DrillResult } from './drill';
 import type { SupervisedService } from './supervised-service';
 
@@ -139,22 +141,22 @@ async function rollOut(deployment: Deployment, change: BadChange): Promise<Drill
   await wait(warmUpMs);
   const [before, services, revision] = [await deployment.config(app), deployment.servicesOf([app]), randomUUID()];
   const restartsBefore = services.map(({ restarts }) => restarts);
-  const id = await deployment.startRollout({ apps: [app], revision, fields }, { seconds: stageSeconds, checks });
-  const picked = pickedBy(id, app, services);
+  const started = await deployment.startRollout({ apps: [app], revision, fields }, { seconds: stageSeconds, checks });
+  const picked = pickedBy(started.id, app, services);
   const failures = new Set<string>();
   const checkCaches = (): void => {
     for (const service of services)
       if (service.hasOnDisk('cache', revision)) failures.add(`${service.name} cached the candidate`);
   };
-  const readRollout = () => deployment.rollout(id).finally(checkCaches);
-  const rollout = await poll(readRollout, ({ endedAt }) => endedAt !== null, maxHaltMs + graceMs);
+  const readRollout = () => started.get().finally(checkCaches);
+  const rollout = await poll(readRollout, hasEnded, maxHaltMs + graceMs);
   const touched = (): readonly SupervisedService[] => services.filter((service) => service.hasLoaded(revision));
   const startedAt = Date.parse(rollout.startedAt);
   const haltMs = Date.parse(rollout.endedAt ?? '') - startedAt;
   if (rollout.state !== 'halted') {
     const failure = `no halt within ${formatSeconds(maxHaltMs + graceMs)}: ${rollout.state} in stage ${rollout.stage}`;
     // Release the config for the next drill.
-    if (rollout.endedAt === null) await deployment.cluster.admin.do('POST', `/v1/rollouts/${id}/halt`, {});
+    if (rollout.endedAt === null) await started.control('halt');
     return { touched: touched().length, summary: '', failures: [failure] };
   }
   if (haltMs > maxHaltMs) failures.add(`took more than ${formatSeconds(maxHaltMs)} to halt`);

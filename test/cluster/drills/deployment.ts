@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
 import { Program } from '../../support/processes/program';
+import { Rollout } from '../clients/rollout';
 import { createProject } from '../clients/workload';
 import { ClusterOfProcesses } from '../processes/cluster-of-processes';
 import { apps } from './apps';
@@ -150,23 +150,13 @@ export class Deployment {
     await this.untilSettled([app]);
   }
 
-  /** Returns the ID of the rollout. */
-  async startRollout(change: Change, { seconds, percents = [10, 50, 100], checks = [] }: Plan): Promise<string> {
-    const { admin } = this.cluster;
+  async startRollout(change: Change, { seconds, percents = [10, 50, 100], checks = [] }: Plan): Promise<Rollout> {
     const stages = percents.map((percent) => ({ percent, seconds }));
     const items = await this.itemsOf(change);
-    const { id, hash } = await admin.do('POST', '/v1/requests', { title: 'Drill', items, stages, checks });
-    const start = (seen: (message: string) => string): Promise<unknown> =>
-      admin.do('POST', '/v1/rollouts', { requestId: id, hash }).catch((error: Error) => {
-        // Prometheus needs a few scrapes before a check can be good.
-        if (!seen(error.message).includes('must be good before')) throw error;
-      });
-    await eventually('the rollout starts', start, 60_000);
-    return String(id);
-  }
-
-  async rollout(id: string): Promise<RolloutDto> {
-    return (await this.cluster.admin.do('GET', `/v1/rollouts/${id}`)) as unknown as RolloutDto;
+    const rollout = await Rollout.open(this.cluster.admin, { title: 'Drill', items, stages, checks });
+    // Prometheus needs a few scrapes before a check can be good.
+    await rollout.startDespite('must be good before', 60_000);
+    return rollout;
   }
 
   /** Waits until every instance serves the published value, has cached it, and is connected. */

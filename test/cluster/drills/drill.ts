@@ -1,4 +1,3 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import type { App } from './apps';
 import type { Deployment } from './deployment';
 
@@ -29,18 +28,3 @@ export const formatSeconds = (ms: number): string => `${(ms / 1_000).toFixed(ms 
 
 export const printProgress = (line: string): void =>
   void process.stderr.write(`${process.uptime().toFixed(0).padStart(5)} s  ${line}\n`);
-
-/** Returns the first value that `isDone` accepts, or the last one before the timeout. */
-export async function poll<T>(
-  read: () => Promise<T>,
-  isDone: (value: T) => boolean,
-  timeoutMs: number,
-  intervalMs = 500,
-): Promise<T> {
-  const deadline = performance.now() + timeoutMs;
-  for (; ; await wait(intervalMs)) {
-    const isLate = performance.now() > deadline;
-    const value = await read();
-    if (isDone(value) || isLate) return value;
-  }
-}

@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { apps } from './apps';
 import type { App } from './apps';
 import type { Deployment } from './deployment';
-import { poll, printProgress } from './drill';
+import { printProgress } from './drill';
 import type { Drill } from './drill';
 import type { SupervisedService } from './supervised-service';
 
@@ -34,22 +34,16 @@ export const goodChangeDrill = (runs: number): Drill => ({
 
 /** Returns the failure, if any. */
 async function rollOut(deployment: Deployment, revision: string): Promise<string | undefined> {
-  const id = await deployment.startRollout({ apps: allApps, revision }, { seconds: stageSeconds });
-  const untilStage = (stage: number) =>
-    poll(
-      () => deployment.rollout(id),
-      (rollout) => rollout.stage >= stage || rollout.endedAt !== null,
-      timeoutMs,
-    );
+  const rollout = await deployment.startRollout({ apps: allApps, revision }, { seconds: stageSeconds });
   const remaining = [...deployment.servicesOf(allApps)];
   const victims = Array.from({ length: Math.ceil(remaining.length / 3) }).flatMap(() =>
     remaining.splice(randomInt(remaining.length), 1),
   );
   await disrupt(deployment, victims.slice(0, 4));
-  await untilStage(randomInt(2, 4));
+  await rollout.pollUntilStage(randomInt(2, 4), timeoutMs);
   const lastFaultAt = await disrupt(deployment, victims.slice(4));
-  const { state, stage, reason, waitingFor, endedAt } = await untilStage(Infinity);
-  if (endedAt === null) await deployment.cluster.admin.do('POST', `/v1/rollouts/${id}/halt`, {});
+  const { state, stage, reason, waitingFor, endedAt } = await rollout.pollUntilEnded(timeoutMs);
+  if (endedAt === null) await rollout.control('halt');
   if (state !== 'finished') return `${state} in stage ${stage}: ${reason ?? waitingFor}`;
   for (const app of allApps)
     if ((await deployment.config(app)).content.revision !== revision) return `finished without publishing ${app}`;

@@ -1,12 +1,14 @@
 import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
+import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { type AppOptions, RestartingApp } from '../../support/cli/restarting-app';
 import { eventually } from '../../support/common/eventually';
 import { Haproxy } from '../../support/processes/haproxy';
 import type { Traffic } from '../../support/processes/traffic';
 import type { TestedProject } from '../clients/config-client';
+import { Rollout } from '../clients/rollout';
 import { createProject } from '../clients/workload';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
-import { hasEnded, type RolloutView, type Stage } from '../rollouts/staged-project';
+import type { Stage } from '../rollouts/staged-project';
 
 type Restarts = NonNullable<InstancesDto['restarts']>[number];
 
@@ -70,21 +72,16 @@ export class RestartedProject {
     await this.cluster.admin.do('POST', '/v1/changesets', { title: 'Undo', items, reverts });
   }
 
-  /** Returns the rollout's path. */
-  async startRollout(greeting: string, stages: readonly Stage[]): Promise<string> {
-    const { admin } = this.cluster;
+  async startRollout(greeting: string, stages: readonly Stage[]): Promise<Rollout> {
     const target = { projectId: this.project.projectId, key: 'env', operation: 'update' };
     const items = [{ ...target, ...(await this.#toUpdate(greeting)) }];
-    const { id, hash } = await admin.do('POST', '/v1/requests', { title: greeting, items, stages });
-    await admin.do('POST', '/v1/rollouts', { requestId: id, hash });
-    return `/v1/rollouts/${String(id)}`;
+    return Rollout.start(this.cluster.admin, { title: greeting, items, stages });
   }
 
-  waitForEnd(rolloutPath: string): Promise<RolloutView> {
-    return eventually('the rollout has ended', async (seen) => {
-      const rollout = seen(await this.cluster.admin.do('GET', rolloutPath)) as unknown as RolloutView;
-      return hasEnded(rollout) && rollout;
-    });
+  /** Returns the rollout once it has ended. */
+  async rollOut(greeting: string, stages: readonly Stage[]): Promise<RolloutDto> {
+    const rollout = await this.startRollout(greeting, stages);
+    return rollout.untilEnded();
   }
 
   async listInstances(): Promise<InstancesDto> {

@@ -63,7 +63,7 @@ describeUnless(withoutHaproxy, 'eight instances that restart in turns behind HAP
       const { app } = project;
       const traffic = await project.startTraffic();
       const harmless = await measure(app, traffic, 'harmless, in a stage of 100%', async () => {
-        const ended = await project.waitForEnd(await project.startRollout('hi', [{ percent: 100, seconds: 10 }]));
+        const ended = await project.rollOut('hi', [{ percent: 100, seconds: 10 }]);
         // The stage is shorter than the restarts, and must wait for them.
         expect([ended.state, app.greetings]).toEqual(['finished', Array(8).fill('hi')]);
         await project.waitUntilSettled();
@@ -74,7 +74,7 @@ describeUnless(withoutHaproxy, 'eight instances that restart in turns behind HAP
       app.mark();
       const rollout = await project.startRollout('hey', [{ percent: 100, seconds: 600 }]);
       await app.waitUntil('three instances have the candidate', () => app.listStarts('hey').length >= 3);
-      await cluster.admin.do('POST', `${rollout}/halt`, {});
+      await rollout.control('halt');
       await app.waitUntilAllServe('hi');
       await project.waitUntilSettled();
       expect(app.listStarts('hi').toSorted()).toEqual(app.listStarts('hey').toSorted());
@@ -88,7 +88,7 @@ describeUnless(withoutHaproxy, 'eight instances that restart in turns behind HAP
       const stages = [50, 100].map((percent) => ({ percent, seconds: 10 }));
       const traffic = await project.startTraffic();
       const broken = await measure(app, traffic, 'breaks the start, in stages', async () => {
-        const ended = await project.waitForEnd(await project.startRollout('broken', stages));
+        const ended = await project.rollOut('broken', stages);
         expect(ended).toMatchObject({ state: 'halted', reason: expect.stringContaining('exited with code 1') });
         await app.waitUntilAllServe('hello');
         await project.waitUntilSettled();
@@ -96,7 +96,7 @@ describeUnless(withoutHaproxy, 'eight instances that restart in turns behind HAP
       expect(broken).toEqual({ fewestServing: 7, restarted: 1, failed: 0 });
 
       const harmless = await measure(app, traffic, 'harmless, in stages', async () => {
-        expect(await project.waitForEnd(await project.startRollout('hi', stages))).toMatchObject({ state: 'finished' });
+        expect(await project.rollOut('hi', stages)).toMatchObject({ state: 'finished' });
         await app.waitUntilAllServe('hi');
       });
       expect(harmless).toEqual({ fewestServing: 6, restarted: 8, failed: 0 });

@@ -1,10 +1,11 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import type { Random } from '../../sim/random';
 import type { NodeResponse } from '../clients/request';
 import { codeOf, replyText } from '../clients/request';
+import { hasEnded, type Rollout } from '../clients/rollout';
 import type { Fleet } from './fleet';
-import { hasEnded } from './staged-project';
-import type { RolloutView, StagedProject, Value } from './staged-project';
+import type { StagedProject, Value } from './staged-project';
 
 export const scenarios = [
   'good',
@@ -31,7 +32,7 @@ export interface PlayedRollout {
   readonly key: string;
   readonly scenario: Scenario;
   readonly expected: Expectation;
-  readonly ended: RolloutView;
+  readonly ended: RolloutDto;
 }
 
 export interface Players {
@@ -48,12 +49,13 @@ const finishWindowMs = 1_000;
 export async function play(scenario: Scenario, key: string, players: Players): Promise<PlayedRollout> {
   const { staged, fleet, random } = players;
   if (scenario === 'rejected') random.pick(fleet.services)?.config.validate(key, () => false);
-  const id = await staged.start(key, stages);
-  const expected = await interfere(scenario, id, key, players);
-  return { id, key, scenario, expected, ended: await staged.waitFor(id, 'has ended', hasEnded) };
+  const rollout = await staged.start(key, stages);
+  const expected = await interfere(scenario, rollout, key, players);
+  return { id: rollout.id, key, scenario, expected, ended: await rollout.untilEnded() };
 }
 
-async function interfere(scenario: Scenario, id: string, key: string, players: Players): Promise<Expectation> {
+async function interfere(scenario: Scenario, rollout: Rollout, key: string, players: Players): Promise<Expectation> {
+  const { id } = rollout;
   const { staged, random } = players;
   const halt = async (): Promise<Expectation> => {
     const isAccepted = wasInTime(await staged.send('POST', `/v1/rollouts/${id}/halt`, { note: 'Stop it.' }));
@@ -67,14 +69,14 @@ async function interfere(scenario: Scenario, id: string, key: string, players: P
       return { state: 'halted', reason: 'the validator returned false' };
     case 'rejection-races-finish': {
       // The library does not reveal when a rejection is acknowledged, so this one is sent directly.
-      const attempt = (await untilAboutToFinish(id, players)).events[0]?.index;
+      const attempt = (await untilAboutToFinish(rollout, random)).events[0]?.index;
       const report = { app: 'shop', instance: 'shop-0', client: 'late', rollout: id, attempt };
       const body = { ...report, status: 'rejected', reason: 'Too slow.' };
       requireStatus(await staged.send('POST', '/v1/watch/health', body, { 'x-api-key': staged.project.apiKey }), 204);
       return { reason: 'Too slow.', acknowledgedAt: Date.now() };
     }
     case 'halt-races-finish':
-      await untilAboutToFinish(id, players);
+      await untilAboutToFinish(rollout, random);
       return halt();
     case 'halt-races-manual-finish': {
       await wait(random.below(2_000));
@@ -83,7 +85,7 @@ async function interfere(scenario: Scenario, id: string, key: string, players: P
       return expected;
     }
     case 'emergency': {
-      await (random.happens(0.5) ? wait(random.below(3_000)) : untilAboutToFinish(id, players));
+      await (random.happens(0.5) ? wait(random.below(3_000)) : untilAboutToFinish(rollout, random));
       const body = { content: { origin: 'emergency' } satisfies Value, emergency: 'The shop is down.' };
       requireStatus(await staged.send('PUT', `${staged.configsPath}/${key}`, body, { 'if-match': '*' }), 200);
       return { reason: 'emergency', acknowledgedAt: Date.now() };
@@ -91,10 +93,10 @@ async function interfere(scenario: Scenario, id: string, key: string, players: P
   }
 }
 
-async function untilAboutToFinish(id: string, { staged, random }: Players): Promise<RolloutView> {
-  const rollout = await staged.waitFor(id, 'is in its last stage', (it) => it.stage === stages.length || hasEnded(it));
-  await wait(Math.max(0, Date.parse(rollout.stageEndsAt) + random.below(finishWindowMs) - Date.now()));
-  return rollout;
+async function untilAboutToFinish(rollout: Rollout, random: Random): Promise<RolloutDto> {
+  const state = await rollout.until('is in its last stage', (it) => it.stage === stages.length || hasEnded(it));
+  await wait(Math.max(0, Date.parse(state.stageEndsAt) + random.below(finishWindowMs) - Date.now()));
+  return state;
 }
 
 /** Returns false if the action was refused because the rollout had ended. */

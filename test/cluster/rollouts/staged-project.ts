@@ -4,6 +4,7 @@ import { eventually } from '../../support/common/eventually';
 import type { TestedProject } from '../clients/config-client';
 import type { NodeResponse, Reply } from '../clients/request';
 import { isAmbiguous, isRetryable, replyText } from '../clients/request';
+import { Rollout } from '../clients/rollout';
 import { createProject } from '../clients/workload';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
 import { hangTimeoutMs } from '../timeout';
@@ -13,23 +14,10 @@ export interface Value {
   readonly origin: 'initial' | 'candidate' | 'emergency';
 }
 
-export interface RolloutView {
-  readonly state: 'running' | 'paused' | 'finished' | 'halted';
-  readonly stage: number;
-  readonly stageEndsAt: string;
-  readonly reason: string | null;
-  readonly waitingFor: string | null;
-  readonly apps: readonly { readonly app: string; readonly total: number; readonly holders: number }[];
-  readonly bystanders: readonly { readonly app: string; readonly instance: string }[];
-  readonly events: readonly { readonly index: number; readonly type: string; readonly at: string }[];
-}
-
 export interface Stage {
   readonly percent: number;
   readonly seconds: number;
 }
-
-export const hasEnded = ({ state }: RolloutView): boolean => state === 'finished' || state === 'halted';
 
 /** A project whose configs are changed by rollouts. All requests are retried until a node gives a definite response. */
 export class StagedProject {
@@ -81,27 +69,8 @@ export class StagedProject {
     return { title: key, items: [item], stages, requireWork: false };
   }
 
-  /** Opens a change request and starts its rollout. Returns its ID. */
-  async start(key: string, stages: readonly Stage[]): Promise<string> {
-    const { admin } = this.cluster;
-    const { id, hash } = await admin.do('POST', '/v1/requests', this.toRequest(key, stages));
-    await admin.do('POST', '/v1/rollouts', { requestId: id, hash });
-    return String(id);
-  }
-
-  async control(id: string, action: 'pause' | 'resume'): Promise<void> {
-    await this.cluster.admin.do('POST', `/v1/rollouts/${id}/${action}`, {});
-  }
-
-  async get(id: string): Promise<RolloutView> {
-    return (await this.cluster.admin.do('GET', `/v1/rollouts/${id}`)) as unknown as RolloutView;
-  }
-
-  waitFor(id: string, description: string, condition: (rollout: RolloutView) => boolean): Promise<RolloutView> {
-    return eventually(`rollout ${id} ${description}`, async (seen) => {
-      const rollout = seen(await this.get(id));
-      return condition(rollout) && rollout;
-    });
+  start(key: string, stages: readonly Stage[]): Promise<Rollout> {
+    return Rollout.start(this.cluster.admin, this.toRequest(key, stages));
   }
 
   /** Unlike `Administrator.do`, this returns refusals too, and sends concurrent requests to different nodes. */

@@ -3,11 +3,12 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { rankOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
 import { eventually } from '../../support/common/eventually';
+import { hasEnded, Rollout } from '../clients/rollout';
 import { stopWithProject } from './mixed-builds';
-import { hasEnded } from './staged-project';
-import type { RolloutView, StagedProject } from './staged-project';
+import type { StagedProject } from './staged-project';
 
 export type Fault = 'none' | 'errors' | 'some errors' | 'refusals' | 'stalls';
 
@@ -60,8 +61,7 @@ const valuesOf = ({ origins }: WebService): readonly string[] =>
 /** An app of two HTTP services under load, and a running rollout of its config. */
 export class WebApp {
   private constructor(
-    private readonly staged: StagedProject,
-    readonly rolloutId: string,
+    readonly rollout: Rollout,
     private readonly holder: WebService,
     private readonly control: WebService,
   ) {}
@@ -74,19 +74,18 @@ export class WebApp {
       { percent: 100, seconds: 10 },
     ];
     await staged.createConfig(app);
-    const { id, hash } = await admin.do('POST', '/v1/requests', { ...staged.toRequest(app, stages), ignore });
-    const requestId = String(id);
+    const rollout = await Rollout.open(admin, { ...staged.toRequest(app, stages), ignore });
 
-    const rank = (instance: string): number => rankOf(requestId, { app, instance });
+    const rank = (instance: string): number => rankOf(rollout.id, { app, instance });
     const [holderName, controlName] = ['pod-0', 'pod-1'].sort((a, b) => rank(a) - rank(b));
     const connection = { urls, apiKey: staged.project.apiKey, app, keys: [app], waitMs: 60_000 };
     const holder = await startWebService(libraries.holder, { ...connection, instance: holderName });
     const control = await startWebService(libraries.control, { ...connection, instance: controlName });
-    const webApp = new WebApp(staged, requestId, holder, control);
+    const webApp = new WebApp(rollout, holder, control);
     webApp.setFault(fault);
     await eventually(`${app} has a baseline`, () => control.origins.length >= earlierRequests);
 
-    await admin.do('POST', '/v1/rollouts', { requestId, hash });
+    await rollout.start();
     await eventually(`the holder of ${app} uses the candidate`, () => holder.origins.includes('candidate'));
     return webApp;
   }
@@ -103,15 +102,15 @@ export class WebApp {
 
   /** Waits until only the evidence against the change keeps the first stage from passing. */
   async waitUntilOverdue(evidence: RegExp): Promise<void> {
-    const isOverdue = ({ stageEndsAt, waitingFor }: RolloutView): boolean =>
+    const isOverdue = ({ stageEndsAt, waitingFor }: RolloutDto): boolean =>
       Date.parse(stageEndsAt) < Date.now() && evidence.test(waitingFor ?? '');
-    const rollout = await this.staged.waitFor(this.rolloutId, 'is overdue', (it) => hasEnded(it) || isOverdue(it));
+    const rollout = await this.rollout.until('is overdue', (it) => hasEnded(it) || isOverdue(it));
     expect(rollout).toMatchObject({ state: 'running', stage: 1 });
   }
 
   /** The change must never have reached the control. */
   async expectHalt(reason: RegExp): Promise<void> {
-    const rollout = await this.staged.waitFor(this.rolloutId, 'has ended', hasEnded);
+    const rollout = await this.rollout.untilEnded();
     expect(rollout).toMatchObject({ state: 'halted', stage: 1, reason: expect.stringMatching(reason) });
     await eventually('the holder has dropped the candidate', () => this.holder.origins.at(-1) === 'initial');
     expect(valuesOf(this.control)).toEqual(['initial']);
@@ -119,7 +118,7 @@ export class WebApp {
 
   /** Both services must have switched exactly once. */
   async expectFinish(): Promise<void> {
-    const rollout = await this.staged.waitFor(this.rolloutId, 'has ended', hasEnded);
+    const rollout = await this.rollout.untilEnded();
     expect(rollout).toMatchObject({ state: 'finished', reason: null });
     for (const service of [this.holder, this.control]) expect(valuesOf(service)).toEqual(['initial', 'candidate']);
   }

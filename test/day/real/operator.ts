@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { PageOfActivityDto } from '../../../apps/server/src/views/activity/activity.dto';
 import type { TestedProject } from '../../cluster/clients/config-client';
+import { Rollout } from '../../cluster/clients/rollout';
 import type { ClusterOfProcesses } from '../../cluster/processes/cluster-of-processes';
 import { Program } from '../../support/processes/program';
 import type { ConfigValue, Outcome, Plan, Publish, Stage } from '../world';
@@ -80,11 +81,9 @@ export class Operator {
   }
 
   async #rollOut(change: object, stages: readonly Stage[]): Promise<Outcome> {
-    const { admin } = this.cluster;
-    const { id, hash } = await admin.do('POST', '/v1/requests', { ...change, stages });
-    await admin.do('POST', '/v1/rollouts', { requestId: id, hash });
-    this.#follow(String(id));
-    return { rollout: String(id) };
+    const { id } = await Rollout.start(this.cluster.admin, { ...change, stages });
+    this.#follow(id);
+    return { rollout: id };
   }
 
   #follow(rolloutId: string): void {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
+import { Rollout } from '../../cluster/clients/rollout';
 import { NodeProcess } from '../../support/node/node-process';
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
 import type { RunningService } from '../sdks/running-service';
@@ -82,18 +83,13 @@ describeUnless(
         expectedVersion: version,
         content: { ...published, ...change },
       };
-      const { id, hash } = await admin.do('POST', '/v1/requests', { title: 'Rollout', items: [item], stages });
-      await admin.do('POST', '/v1/rollouts', { requestId: id, hash });
-      for (;;) {
-        await wait(3_000);
-        const rollout = (await admin.do('GET', `/v1/rollouts/${String(id)}`)) as unknown as RolloutDto;
-        const { startedAt, endedAt, state, reason, waitingFor } = rollout;
-        const elapsedMs = (endedAt === null ? Date.now() : Date.parse(endedAt)) - Date.parse(startedAt);
-        if (endedAt === null && elapsedMs < rolloutTimeoutMs) continue;
-        const result = `${state} after ${Math.round(elapsedMs / 1_000)} s. ${reason ?? waitingFor ?? ''}`;
-        process.stdout.write(`${name}, ${JSON.stringify(change)}: ${result}\n`);
-        return rollout;
-      }
+      const started = await Rollout.start(admin, { title: 'Rollout', items: [item], stages });
+      const rollout = await started.pollUntilEnded(rolloutTimeoutMs, 3_000);
+      const { startedAt, endedAt, state, reason, waitingFor } = rollout;
+      const elapsedMs = (endedAt === null ? Date.now() : Date.parse(endedAt)) - Date.parse(startedAt);
+      const result = `${state} after ${Math.round(elapsedMs / 1_000)} s. ${reason ?? waitingFor ?? ''}`;
+      process.stdout.write(`${name}, ${JSON.stringify(change)}: ${result}\n`);
+      return rollout;
     }
 
     async function expectHalt(fleet: Fleet, change: object, reason: RegExp): Promise<void> {

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { setTimeout as wait } from 'node:timers/promises';
 import type { ChangeHealthDto } from '../../../apps/server/src/delivery/change-health/api/change-health.dto';
 import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import type { Administrator } from '../../cluster/clients/administrator';
-import { poll } from '../../cluster/drills/drill';
+import { Rollout } from '../../cluster/clients/rollout';
 import { eventually } from '../../support/common/eventually';
+import { poll } from '../../support/common/poll';
 
 const initial = { text: 'Hello', delayMs: 0, failPercent: 0 };
 const defaultStages = [10, 50, 100].map((percent) => ({ percent, seconds: 600 }));
@@ -42,17 +42,11 @@ export class GreetingProject {
 
   /** Returns the rollout once it has ended, or after a timeout. */
   async rollOut(change: object, stages: readonly object[] = defaultStages): Promise<RolloutDto> {
-    const { id, hash } = await this.admin.do('POST', '/v1/requests', { ...(await this.#toChangeset(change)), stages });
-    await eventually('the rollout has a participant', () =>
-      this.admin.do('POST', '/v1/rollouts', { requestId: id, hash }).catch((error: unknown) => {
-        // All workers of a service may be restarting.
-        if (String(error).includes('no-participants')) return wait(1_000, undefined);
-        throw error;
-      }),
-    );
+    const started = await Rollout.open(this.admin, { ...(await this.#toChangeset(change)), stages });
+    // All workers of a service may be restarting.
+    await started.startDespite('no-participants');
     const startedAt = Date.now();
-    const read = (): Promise<RolloutDto> => this.#get(`/v1/rollouts/${String(id)}`);
-    const rollout = await poll(read, ({ endedAt }) => endedAt !== null, verdictTimeoutMs, pollIntervalMs);
+    const rollout = await started.pollUntilEnded(verdictTimeoutMs, pollIntervalMs);
     this.#print(startedAt, `${JSON.stringify(change)} ${rollout.state}`, rollout.reason ?? rollout.waitingFor);
     return rollout;
   }

@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { convertRepository } from '../../../apps/cli/src/commands/import/spring/convert-repository';
 import type { ChangeHealthDto } from '../../../apps/server/src/delivery/change-health/api/change-health.dto';
-import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
+import { Rollout } from '../../cluster/clients/rollout';
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
 import { NodeProcess } from '../../support/node/node-process';
@@ -138,16 +138,9 @@ describeUnless(withoutTools('flock', 'mvn'), 'the Spring Boot starter', () => {
         expect(await actuator('info')).toContain('spring.datasource.url in greeting');
 
         const changeset = await changesetFor(project.projectId, { 'spring.datasource.url': 'jdbc:h2:mem:third' });
-        const { id, hash } = await admin.do('POST', '/v1/requests', {
-          ...changeset,
-          stages: shortStage,
-          requireWork: false,
-        });
-        await admin.do('POST', '/v1/rollouts', { requestId: id, hash });
-        const rollout = async (): Promise<RolloutDto> =>
-          (await admin.do('GET', `/v1/rollouts/${String(id)}`)) as unknown as RolloutDto;
+        const rollout = await Rollout.start(admin, { ...changeset, stages: shortStage, requireWork: false });
         await wait(15_000);
-        expect(await rollout()).toMatchObject({
+        expect(await rollout.get()).toMatchObject({
           endedAt: null,
           waitingFor: expect.stringMatching(/restart/i) as string,
         });
@@ -155,7 +148,7 @@ describeUnless(withoutTools('flock', 'mvn'), 'the Spring Boot starter', () => {
         await app.close();
         app = await startShop();
         expect(await app.state()).toMatchObject({ url: 'jdbc:h2:mem:third' });
-        await eventually('the rollout finishes', async (seen) => seen(await rollout()).state === 'finished');
+        await rollout.until('has finished', ({ state }) => state === 'finished');
       } finally {
         clearInterval(traffic);
         await app.close();

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
 import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
+import { Rollout } from '../../cluster/clients/rollout';
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
 import { NodeProcess } from '../../support/node/node-process';
@@ -72,12 +73,8 @@ export class ServedProject {
   /** Rolls the configs out to all instances in one stage, and returns the rollout once it has ended. */
   async rollOut(configs: Configs): Promise<RolloutDto> {
     const request = { title: 'Rollout', items: await this.#itemsOf(configs), stages: [{ percent: 100, seconds: 5 }] };
-    const { id, hash } = await this.#admin.do('POST', '/v1/requests', request);
-    await this.#admin.do('POST', '/v1/rollouts', { requestId: id, hash });
-    return eventually('the rollout ends', async (seen) => {
-      const rollout = seen(await this.#admin.do('GET', `/v1/rollouts/${String(id)}`)) as unknown as RolloutDto;
-      return rollout.endedAt !== null && rollout;
-    });
+    const rollout = await Rollout.start(this.#admin, request);
+    return rollout.untilEnded();
   }
 
   /** Starts an agent, and waits until it has the configs. The URL is that of its `--listen` port. */

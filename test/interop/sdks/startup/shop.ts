@@ -8,8 +8,8 @@ import type { ChangeHealthDto } from '../../../../apps/server/src/delivery/chang
 import type { InstancesDto } from '../../../../apps/server/src/delivery/instances/instances.dto';
 import type { RolloutDto } from '../../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import type { Administrator } from '../../../cluster/clients/administrator';
-import { poll } from '../../../cluster/drills/drill';
 import { CommandLine, type CommandOutput } from '../../../support/cli/command-line';
+import { poll } from '../../../support/common/poll';
 import { Program } from '../../../support/processes/program';
 import { type InstanceAddress, RunningService } from '../running-service';
 import { documented, installFrameworks, type Setup, type ShopApp } from './shop-apps';

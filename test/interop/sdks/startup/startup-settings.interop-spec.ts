@@ -8,6 +8,7 @@ import { watchMs } from '../../../../apps/server/src/delivery/change-health/rule
 import type { InstanceDto } from '../../../../apps/server/src/delivery/instances/instances.dto';
 import type { RolloutDto } from '../../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { adminEmail, Administrator, adminPassword } from '../../../cluster/clients/administrator';
+import { hasEnded } from '../../../cluster/clients/rollout';
 import { like } from '../../../support/cli/command-line';
 import { NodeProcess } from '../../../support/node/node-process';
 import { describeUnless, withoutTools } from '../../../support/runner/skip-reasons';
@@ -30,7 +31,6 @@ const wrongHosts = ['ALLOWED_HOSTS', 'shop.example.org'] as const;
 const wrongPublicHost = ['ALLOWED_HOSTS', '127.0.0.1,shop.example.org'] as const;
 const goodGreeting = ['GREETING', 'Bonjour'] as const;
 
-const hasEnded = ({ endedAt }: RolloutDto): boolean => endedAt !== null;
 const awaitsRestart = ({ waitingCause }: RolloutDto): boolean => waitingCause === 'restart';
 const isWorse = ({ state }: ChangeHealthDto): boolean => state === 'worse';
 const isUnread = ({ reason }: ChangeHealthDto): boolean => reason === 'not-read';
