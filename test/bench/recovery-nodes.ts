@@ -1,16 +1,13 @@
-import { mkdirSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { freePort } from '../support/common/free-port';
 import { NodeProcess } from '../support/node/node-process';
 import type { CommandExit } from '../support/node/operator-command';
 import { OperatorCommand } from '../support/node/operator-command';
+import { createRaftMember, peersOf, prepareNode, type RaftMember, raftVariablesOf, type Variables } from './bench-node';
 import { password } from './http-target';
 
-type Variables = Readonly<Record<string, string>>;
 const timeoutMs = 300_000;
-
-const freeAddress = async (): Promise<string> => `127.0.0.1:${await freePort()}`;
 
 /**
  * Returns the seconds until `isDone` returns true; a rejection counts as false. Polls more often than `eventually`,
@@ -33,23 +30,11 @@ export class RecoveryNode {
     readonly variables: Variables,
   ) {}
 
-  static async create(directory: string, id: string, raft: string, overrides: Variables): Promise<RecoveryNode> {
-    const [port, dataDir] = [String(await freePort()), join(directory, id)];
-    mkdirSync(dataDir, { mode: 0o711 });
-    const url = `http://127.0.0.1:${port}`;
-    const variables = {
-      NODE_ID: id,
-      DATA_DIR: dataDir,
-      PORT: port,
-      API_ADVERTISE: url,
-      RAFT_LISTEN: raft,
-      RAFT_ADVERTISE: raft,
-      CLUSTER_SECRET: 'a long secret of the benchmark',
-      ADMIN_PASSWORD: password,
-      ACCESS_TOKEN_TTL: '1d',
-      LOG_LEVEL: 'info',
-      ...overrides,
-    };
+  static async create(directory: string, member: RaftMember, peers: Variables): Promise<RecoveryNode> {
+    const { id, raft } = member;
+    // The benchmark reads the log to learn how a node has caught up.
+    const overrides = { ...raftVariablesOf(member), ...peers, LOG_LEVEL: 'info' };
+    const { url, dataDir, variables } = await prepareNode(directory, id, overrides);
     return new RecoveryNode(id, raft, dataDir, new NodeProcess(url, variables), variables);
   }
 
@@ -86,9 +71,10 @@ export class RecoveryCluster {
   constructor(private readonly directory: string) {}
 
   async form(...ids: readonly string[]): Promise<void> {
-    const members = await Promise.all(ids.map(async (id) => ({ id, raft: await freeAddress() })));
-    const peers = { CLUSTER_PEERS: members.map(({ id, raft }) => `${id}=${raft}`).join() };
-    this.nodes = await Promise.all(members.map(({ id, raft }) => RecoveryNode.create(this.directory, id, raft, peers)));
+    const members = await Promise.all(ids.map(createRaftMember));
+    this.nodes = await Promise.all(
+      members.map((member) => RecoveryNode.create(this.directory, member, peersOf(members))),
+    );
     await Promise.all(this.nodes.map(({ process }) => process.start()));
     await this.logIn();
   }
@@ -96,7 +82,7 @@ export class RecoveryCluster {
   /** Adds a node that joins the others when started, or forms its own cluster if there are none. */
   async join(id: string, directory = this.directory): Promise<RecoveryNode> {
     const others = { CLUSTER_JOIN: this.nodes.map(({ raft }) => raft).join() };
-    const node = await RecoveryNode.create(directory, id, await freeAddress(), others);
+    const node = await RecoveryNode.create(directory, await createRaftMember(id), others);
     this.nodes.push(node);
     return node;
   }

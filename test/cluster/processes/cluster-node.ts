@@ -1,11 +1,9 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
 import { createWriteStream, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { EmbeddedServer } from '../../support/postgres/embedded-server';
 import { eventually } from '../../support/common/eventually';
-import { preloadArgs } from '../../support/node/node-process';
+import { currentEntry, nodeEnvironment, NodeProcess, preloadArgs } from '../../support/node/node-process';
 import type { TestDatabase } from '../../support/postgres/postgres';
 import { createTestDatabase } from '../../support/postgres/postgres';
 import type { PostgresPair } from '../../support/postgres/postgres-pair';
@@ -17,7 +15,7 @@ import type { LinkProxy } from '../links/link-proxy';
 import { hangTimeoutMs } from '../timeout';
 
 /** The current build, unless `CLUSTER_SERVER` points to the main.js of another one. */
-const defaultEntry = process.env.CLUSTER_SERVER ?? join(process.cwd(), 'dist', 'apps', 'server', 'src', 'main.js');
+const defaultEntry = process.env.CLUSTER_SERVER ?? currentEntry;
 const tailLines = 60;
 
 /**
@@ -48,7 +46,7 @@ export class ClusterNode {
   readonly logFile: string;
   #raftPort: number;
   #entry: string;
-  #child: ChildProcess | undefined;
+  #process: NodeProcess | undefined;
   #database: TestDatabase | undefined;
   #databaseLink: TcpProxy | undefined;
   #pairLink: LinkProxy | undefined;
@@ -78,7 +76,7 @@ export class ClusterNode {
 
   /** Whether the process exists, even if it is paused. */
   get isRunning(): boolean {
-    return this.#child !== undefined && this.#child.exitCode === null && this.#child.signalCode === null;
+    return this.#process?.isRunning ?? false;
   }
 
   get isPaused(): boolean {
@@ -87,7 +85,7 @@ export class ClusterNode {
 
   /** Undefined while the process is not running. */
   get pid(): number | undefined {
-    return this.isRunning ? this.#child?.pid : undefined;
+    return this.isRunning ? this.#process?.pid : undefined;
   }
 
   /** The time since the process was started. */
@@ -96,7 +94,7 @@ export class ClusterNode {
   }
 
   get exitCode(): number | null | undefined {
-    return this.#child?.exitCode;
+    return this.#process?.exitCode;
   }
 
   get log(): string {
@@ -117,17 +115,14 @@ export class ClusterNode {
     const env = { ...(await this.environment()), ...overrides };
     // The packed modules belong to the current build.
     const preload = this.#entry === defaultEntry ? preloadArgs() : [];
-    const child = spawn(process.execPath, [...preload, this.#entry], {
-      env,
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
+    this.#process = new NodeProcess(this.url, env, this.#entry, preload);
+    const child = this.#process.launch();
     this.reaper.watch(child);
-    this.#child = child;
     this.#startedAt = performance.now();
     this.#isPaused = false;
     const file = createWriteStream(this.logFile, { flags: 'a' });
     file.write(`--- ${new Date().toISOString()} process ${child.pid} starts\n`);
-    for (const stream of [child.stdout, child.stderr]) stream.pipe(file, { end: false });
+    for (const stream of [child.stdout, child.stderr]) stream?.pipe(file, { end: false });
     child.once('close', (code, signal) => file.end(`--- process ${child.pid} ended: ${code ?? signal}\n`));
   }
 
@@ -151,27 +146,29 @@ export class ClusterNode {
     return reply.type === 'response' && reply.status === 200;
   }
 
-  kill(): Promise<void> {
-    return this.#end('SIGKILL');
+  async kill(): Promise<void> {
+    await this.#process?.kill();
+    this.#isPaused = false;
   }
 
   /** Stops the node gracefully with SIGTERM, and resolves when it has exited. */
-  stop(): Promise<void> {
+  async stop(): Promise<void> {
     this.resume();
-    return this.#end('SIGTERM');
+    await this.#process?.stop();
+    this.#isPaused = false;
   }
 
   /** Sends SIGSTOP. The process keeps its connections but stops responding. */
   pause(): void {
     if (!this.isRunning || this.#isPaused) return;
     this.#isPaused = true;
-    this.#child?.kill('SIGSTOP');
+    this.#process?.signal('SIGSTOP');
   }
 
   resume(): void {
     if (!this.#isPaused) return;
     this.#isPaused = false;
-    if (this.isRunning) this.#child?.kill('SIGCONT');
+    this.#process?.signal('SIGCONT');
   }
 
   /** Uses another peer port from the next start on, like a rescheduled pod. */
@@ -244,11 +241,7 @@ export class ClusterNode {
 
   /** Returns the environment for the node's process. */
   async environment(): Promise<NodeJS.ProcessEnv> {
-    const { PATH, HOME, TMPDIR } = process.env;
-    return {
-      PATH,
-      HOME,
-      ...(TMPDIR !== undefined && { TMPDIR }),
+    return nodeEnvironment({
       NODE_ID: this.id,
       DATA_DIR: this.dataDir,
       PORT: String(this.options.apiPort),
@@ -256,7 +249,7 @@ export class ClusterNode {
       ...(this.options.pair === undefined && { RAFT_LISTEN: this.raftAddress, RAFT_ADVERTISE: this.raftAddress }),
       ...(await this.#databaseVariables()),
       ...this.variables(),
-    };
+    });
   }
 
   async #databaseVariables(): Promise<Readonly<Record<string, string>>> {
@@ -277,14 +270,5 @@ export class ClusterNode {
     this.#databaseLink = undefined;
     await this.#database?.drop();
     this.#database = undefined;
-  }
-
-  async #end(signal: NodeJS.Signals): Promise<void> {
-    const child = this.#child;
-    if (child === undefined || !this.isRunning) return;
-    const ended = new Promise((resolve) => child.once('exit', resolve));
-    child.kill(signal);
-    await ended;
-    this.#isPaused = false;
   }
 }

@@ -8,7 +8,7 @@ import { freePort } from '../common/free-port';
 import { createNodeDatabase } from '../postgres/postgres';
 
 /** Tests and benchmarks run from the repository root. */
-const entry = join(process.cwd(), 'dist', 'apps', 'server', 'src', 'main.js');
+export const currentEntry = join(process.cwd(), 'dist', 'apps', 'server', 'src', 'main.js');
 /**
  * The environment variable through which the global setup names the module that each process preloads. See
  * `pack-modules.ts`.
@@ -21,11 +21,19 @@ export function preloadArgs(): readonly string[] {
   return preload === undefined ? [] : ['--require', preload];
 }
 
+type Variables = Readonly<Record<string, string | undefined>>;
+
 export interface NodeExit {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
   /** The time from the signal until the process exited. */
   readonly elapsedMs: number;
+}
+
+/** A node inherits only these few variables, so that the developer's settings do not reach it. */
+export function nodeEnvironment(variables: Variables): NodeJS.ProcessEnv {
+  const { PATH, HOME, TMPDIR } = process.env;
+  return { PATH, HOME, ...(TMPDIR !== undefined && { TMPDIR }), ...variables };
 }
 
 /** The built server in its own process, which can be killed and restarted on the same data directory. */
@@ -36,15 +44,16 @@ export class NodeProcess {
 
   constructor(
     readonly url: string,
-    private variables: Readonly<Record<string, string>>,
-    private readonly script = entry,
+    private variables: Variables,
+    private readonly script = currentEntry,
+    private readonly nodeArgs = preloadArgs(),
   ) {}
 
   /** `script` replaces the server's entry point. */
   static async on(
     dataDir: string,
     variables: Readonly<Record<string, string>> = {},
-    script = entry,
+    script = currentEntry,
   ): Promise<NodeProcess> {
     const port = await freePort();
     const env = { DATA_DIR: dataDir, PORT: String(port), LOG_LEVEL: 'warn', REQUEST_TIMEOUT: '5m', ...variables };
@@ -58,7 +67,7 @@ export class NodeProcess {
   static async onTestServer(
     dataDir: string,
     variables: Readonly<Record<string, string>> = {},
-    script = entry,
+    script = currentEntry,
   ): Promise<NodeProcess> {
     const { url } = await createNodeDatabase();
     return NodeProcess.on(dataDir, { DATABASE_URL: url, ...variables }, script);
@@ -76,6 +85,11 @@ export class NodeProcess {
 
   get isRunning(): boolean {
     return this.#child !== undefined && this.#child.exitCode === null && this.#child.signalCode === null;
+  }
+
+  /** Null while the process runs and after a signal, and undefined before its start. */
+  get exitCode(): number | null | undefined {
+    return this.#child?.exitCode;
   }
 
   /** The combined stdout and stderr of the process, for failure messages. */
@@ -104,9 +118,8 @@ export class NodeProcess {
 
   /** Starts the process without waiting. */
   launch(): ChildProcess {
-    const { PATH, HOME, TMPDIR } = process.env;
-    const child = spawn(process.execPath, [...preloadArgs(), this.script], {
-      env: { PATH, HOME, ...(TMPDIR !== undefined && { TMPDIR }), ...this.variables },
+    const child = spawn(process.execPath, [...this.nodeArgs, this.script], {
+      env: nodeEnvironment(this.variables),
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     this.#child = child;
@@ -135,6 +148,10 @@ export class NodeProcess {
     return { code, signal };
   }
 
+  signal(signal: NodeJS.Signals): void {
+    if (this.isRunning) this.#child?.kill(signal);
+  }
+
   kill(): Promise<NodeExit> {
     return this.#terminate('SIGKILL');
   }
@@ -148,7 +165,6 @@ export class NodeProcess {
     const child = this.#child;
     if (!child || !this.isRunning)
       return { code: child?.exitCode ?? null, signal: child?.signalCode ?? null, elapsedMs: 0 };
-    this.#child = undefined;
     const startedAt = performance.now();
     const exited = once(child, 'exit') as Promise<[number | null, NodeJS.Signals | null]>;
     child.kill(signal);
