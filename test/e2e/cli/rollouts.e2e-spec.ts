@@ -1,69 +1,34 @@
 import { stopChangeRequest } from '../../../apps/server/src/changes/change-requests/commands/stop-change-request.command';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
-import { CommandLine, like, waitForExit } from '../../support/cli/command-line';
+import { type CommandLine, like } from '../../support/cli/command-line';
+import { hosts, WebProject } from '../../support/cli/web-project';
 import { eventually } from '../../support/common/eventually';
-import { RolloutHolder } from '../../support/delivery/rollout-holder';
-import type { HolderOptions } from '../../support/delivery/rollout-holder';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { replace } from '../../support/changes/value-changes';
 import type { TestProject, World } from '../../support/node/world';
 
 let world: World;
+let web: WebProject;
 let project: TestProject;
 let shell: CommandLine;
-let cleanups: (() => unknown)[];
 
-const hosts = Array.from({ length: 12 }, (_, index) => `host-${index}`);
 const get = async (path: string) => (await world.asAdmin('get', path).expect(200)).body;
-const contentOf = async (projectId = project.id) => (await get(`/v1/projects/${projectId}/configs/web`)).content;
-const put = (setting: 'protection' | 'safeguards', body: object) =>
-  world.asAdmin('put', `/v1/projects/${project.id}/${setting}`).send(body).expect(200);
 
 beforeAll(async () => void (world = await sharedWorld()));
 beforeEach(async () => {
-  project = await world.aProject();
-  await world.aConfig(project, await world.aSchema({}), 'web', { port: 1, hosts });
-  shell = CommandLine.in(world, project);
-  cleanups = [() => shell.remove()];
+  web = await WebProject.create(world);
+  ({ project, shell } = web);
 });
-afterEach(async () => {
-  for (const cleanup of cleanups) await cleanup();
-});
-
-async function anInstance(options: HolderOptions, apiKey = project.apiKey): Promise<RolloutHolder> {
-  const holder = await RolloutHolder.connect(world.url, apiKey, options);
-  cleanups.push(() => holder.leave());
-  return holder;
-}
-
-async function anEnvironment(name: string): Promise<{ id: string; apiKey: string }> {
-  return (await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name }).expect(201)).body;
-}
-
-/** Starts `cg`. `printed` waits for a pattern on stderr, and resolves with its first group. */
-function start(args: readonly string[], variables = {}) {
-  const child = shell.start(args, variables);
-  cleanups.push(() => child.kill());
-  const exit = waitForExit(child);
-  let err = '';
-  child.stderr?.on('data', (text: string) => (err += text));
-  const printed = (pattern: RegExp): Promise<string> =>
-    eventually(`cg prints ${pattern}`, (seen) => {
-      const match = pattern.exec(seen(err));
-      if (!match && child.stderr?.readableEnded) throw new Error(`cg exited without printing ${pattern}:\n${err}`);
-      return match ? (match[1] ?? '') : undefined;
-    });
-  return { child, exit, printed };
-}
+afterEach(() => web.close());
 
 describe('--stages', () => {
   it('waits for approval, prints each stage, names the instances that cannot take part, and exits with 0', async () => {
-    await put('protection', { approvals: 1 });
-    await anInstance({ instance: 'web-1' });
-    await anInstance({ app: 'billing', instance: 'old-1', supportsRollouts: false });
+    await web.put('protection', { approvals: 1 });
+    await web.anInstance({ instance: 'web-1' });
+    await web.anInstance({ app: 'billing', instance: 'old-1', supportsRollouts: false });
     const { accessToken } = await world.aMember(project, 'editor');
 
-    const author = start(['set', 'web#/port', '2', '--stages', '50%/1s,100%/1s', '-o', 'json']);
+    const author = web.start(['set', 'web#/port', '2', '--stages', '50%/1s,100%/1s', '-o', 'json']);
     const id = await author.printed(/needs 1 approval: cg approve (\w{8})/);
     const approval = await shell.with({ CG_TOKEN: accessToken }, '', 'approve', id, '--yes');
     const { code, out, err } = await author.exit;
@@ -80,7 +45,7 @@ describe('--stages', () => {
       ),
     });
     expect(JSON.parse(out)).toMatchObject({ state: 'finished', keys: ['web'] });
-    expect(await contentOf()).toMatchObject({ port: 2 });
+    expect(await web.contentOf()).toMatchObject({ port: 2 });
   });
 
   it('withdraws its change request if the start is refused, and publishes with --unstaged', async () => {
@@ -95,11 +60,11 @@ describe('--stages', () => {
       code: 0,
       err: like(/Published web without stages/),
     });
-    expect((await contentOf()).hosts).toContain('spare');
+    expect((await web.contentOf()).hosts).toContain('spare');
   });
 
   it('repeats a halted change with --ignore, also with --strict, and shows the ignored signals', async () => {
-    await anInstance({ instance: 'web-1' });
+    await web.anInstance({ instance: 'web-1' });
     const change = ['set', 'web#/port', '2', '--strict', '--stages', '--detach', '-o', 'json'];
     const halted = JSON.parse((await shell.cg(...change)).out);
     await shell.cg('rollout', 'halt', halted.id);
@@ -113,7 +78,7 @@ describe('--stages', () => {
   });
 
   it('leaves the start to the server with --at and --publish-on-approval', async () => {
-    await anInstance({ instance: 'web-1' });
+    await web.anInstance({ instance: 'web-1' });
     const change = ['set', 'web#/port', '2', '--stages', '--detach', '-o', 'json'];
 
     const scheduled = await shell.cg(...change, '--at', '+2h', '--check', 'errors: rate(errors[1m]) <= 0.05');
@@ -140,7 +105,7 @@ it('rollout status reports why a rollout has not started', async () => {
 
 it('warns about a shared name, and rollout status prints the evidence', async () => {
   const options = { instance: 'host', failures: { with: 5, without: 0, after: 0 } };
-  await Promise.all([anInstance(options), anInstance(options)]);
+  await Promise.all([web.anInstance(options), web.anInstance(options)]);
   const started = await shell.cg('set', 'web#/port', '2', '--stages', '--detach', '-o', 'json');
   expect(started.err).toContain('Warning: All processes of shop share one instance name');
   const { id } = JSON.parse(started.out);
@@ -157,12 +122,12 @@ describe('safeguards', () => {
     const { out } = await waive('--stages', '--at', '+1h', '--detach', '-o', 'json');
     expect(JSON.parse(out)).toMatchObject({ requireWork: false, ignore: [] });
 
-    await put('safeguards', { requireWork: true });
+    await web.put('safeguards', { requireWork: true });
     expect(await waive('--stages')).toMatchObject({ code: 2, err: like(/safeguards require work/) });
   });
 
   it('keep their other settings when one changes, and reach environments only with --all-environments', async () => {
-    const staging = await anEnvironment('staging');
+    const staging = await web.anEnvironment('staging');
     const safeguards = (...args: string[]) => shell.cg('safeguards', ...args, project.name);
 
     expect(await safeguards('--check', 'up: min(up) >= 1', '--stages', '--base-only')).toMatchObject({
@@ -213,18 +178,18 @@ describe('safeguards', () => {
   });
 
   it('name --stages in writes and previews, and let an emergency through', async () => {
-    await put('safeguards', { stages: [{ percent: 100, seconds: 60 }] });
+    await web.put('safeguards', { stages: [{ percent: 100, seconds: 60 }] });
     const hint = like(/at least as cautious as 100%\/1m\. Use --stages .*\(--until\) are not possible/);
     const change = ['replace', 'host-0', 'spare'];
 
     expect(await shell.cg(...change)).toMatchObject({ code: 0, out: like(/"spare"\n$/), err: hint });
     expect(await shell.cg(...change, '--yes')).toMatchObject({ code: 2, err: hint });
     expect(await shell.cg(...change, '--yes', '--emergency', 'It is down.')).toMatchObject({ code: 0 });
-    expect((await contentOf()).hosts).toContain('spare');
+    expect((await web.contentOf()).hosts).toContain('spare');
   });
 
   it('reject a suspicious change until it has --confirm', async () => {
-    await put('safeguards', { sizeGuard: true });
+    await web.put('safeguards', { sizeGuard: true });
     const hint = like(/would go from \d+ to \d+ entries\. If that is intended, repeat the change with --confirm\./);
     await shell.cg('pull', 'configs');
     shell.write('configs/web.json', JSON.stringify({ port: 1, hosts: [...hosts, ...hosts] }));
@@ -238,6 +203,6 @@ describe('safeguards', () => {
     const rollback = ['rollback', 'web', '--as-of', createdAt];
     expect(await shell.cg(...rollback)).toMatchObject({ code: 2, err: hint });
     expect(await shell.cg(...rollback, '--confirm')).toMatchObject({ code: 0 });
-    expect((await contentOf()).hosts).toHaveLength(24);
+    expect((await web.contentOf()).hosts).toHaveLength(24);
   });
 });

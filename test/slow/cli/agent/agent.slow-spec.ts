@@ -1,13 +1,11 @@
-import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import type { InstancesDto } from '../../../../apps/server/src/delivery/instances/instances.dto';
-import type { CommandOutput } from '../../../support/cli/command-line';
-import { CommandLine, waitForExit, like } from '../../../support/cli/command-line';
+import { type CommandLine, like } from '../../../support/cli/command-line';
+import { ShopAgents } from '../../../support/cli/shop-agents';
 import { eventually } from '../../../support/common/eventually';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { WatchFixture } from '../../../support/delivery/watch-fixture';
@@ -16,78 +14,39 @@ import type { World } from '../../../support/node/world';
 let world: World;
 let fixture: WatchFixture;
 let shell: CommandLine;
-const agents: Agent[] = [];
-
-/** A running `cg agent`. */
-interface Agent {
-  readonly child: ChildProcess;
-  readonly exited: Promise<CommandOutput>;
-  readonly log: () => string;
-}
+let agents: ShopAgents;
 
 beforeAll(async () => void (world = await sharedWorld()));
 beforeEach(async () => {
   fixture = await WatchFixture.forWorld(world);
-  shell = new CommandLine({
-    CG_URL: world.url,
-    CG_AGENT_API_KEY_FILE: 'key',
-    CG_AGENT_APP: 'shop',
-    CG_AGENT_SPREAD: '0s',
-  });
-  shell.write('key', `${fixture.project.apiKey}\n`);
+  agents = new ShopAgents(world, fixture);
+  shell = agents.shell;
 });
 afterEach(async () => {
-  for (const { child } of agents) child.kill('SIGKILL');
-  await Promise.all(agents.splice(0).map(({ exited }) => exited));
+  await agents.close();
   fixture.close();
-  shell.remove();
 });
-
-const startAgent = (...args: readonly string[]): Agent => startAgentWith({}, ...args);
-
-function startAgentWith(variables: Readonly<Record<string, string>>, ...args: readonly string[]): Agent {
-  const child = shell.start(['agent', ...args], variables, true);
-  let log = '';
-  child.stderr?.on('data', (text: Buffer) => (log += text.toString()));
-  const agent = { child, exited: waitForExit(child), log: () => log };
-  agents.push(agent);
-  return agent;
-}
-
-const waitForFile = (path: string, text: string): Promise<true> =>
-  eventually(`${path} has ${text}`, (seen) => {
-    const { child, log } = agents.at(-1) as Agent;
-    if (child.exitCode !== null) throw new Error(`The agent has exited: ${log()}`);
-    return existsSync(join(shell.folder, path)) && seen(shell.read(path)) === text;
-  });
-
-/** The highest index that any agent has reported. A killed agent stays listed for another minute. */
-const appliedIndex = async (): Promise<number | undefined> => {
-  const { body } = await world.asAdmin('get', fixture.path('instances')).expect(200);
-  const listed = (body as InstancesDto).items.filter(({ app }) => app === 'shop');
-  return listed.map((agent) => agent.appliedIndex).sort((a, b) => b - a)[0];
-};
 
 describe('cg agent', () => {
   it('runs a pending reload after being killed, and does not repeat a successful one', async () => {
     await fixture.create('app', 1);
     const args = ['--write', 'app=app.json', '--reload', 'test -e allowed && cat app.json >> reloaded'];
-    const killed = startAgent(...args);
+    const killed = agents.start(...args);
     await eventually('the reload has failed', () => killed.log().includes('failed with exit code 1'));
     killed.child.kill('SIGKILL');
     await killed.exited;
     shell.write('allowed', '');
-    const next = startAgent(...args);
-    await waitForFile('reloaded', '1\n');
+    const next = agents.start(...args);
+    await agents.waitForFile('reloaded', '1\n');
     await eventually(
       'the reload marker is removed',
       () => !readdirSync(shell.folder).includes('.app.json.not-reloaded'),
     );
     next.child.kill('SIGTERM');
     await next.exited;
-    const last = startAgent(...args);
+    const last = agents.start(...args);
     const { modIndex } = await fixture.update('app', 2);
-    await eventually('the change is reported as applied', async () => ((await appliedIndex()) ?? 0) >= modIndex);
+    await eventually('the change is reported as applied', async () => ((await agents.appliedIndex()) ?? 0) >= modIndex);
     expect(shell.read('reloaded')).toBe('1\n2\n');
     expect(last.log()).not.toContain('warning');
   });
@@ -95,7 +54,7 @@ describe('cg agent', () => {
   it('serves configs on a Unix socket, reports its health, and removes the socket on exit', async () => {
     await fixture.create('app', { port: 80 });
     const listen = ['--listen', 'unix:agent.sock'];
-    const agent = startAgent(...listen);
+    const agent = agents.start(...listen);
     const check = await eventually('the agent has values', async () => {
       const { code, out } = await shell.cg('agent', '--check', ...listen);
       return code === 0 && out;
@@ -116,7 +75,7 @@ describe('cg agent', () => {
   it('starts a service with its values, restarts it after a change, and exits with its exit code', async () => {
     await fixture.create('app', { PORT: 80 });
     const program = 'trap "echo ended $PORT; exit 7" TERM; echo started $PORT; while :; do sleep 0.05; done';
-    const agent = startAgent('--restart', '--keys', 'app', '--', 'sh', '-c', program);
+    const agent = agents.start('--restart', '--keys', 'app', '--', 'sh', '-c', program);
     let out = '';
     agent.child.stdout?.on('data', (text: Buffer) => (out += text.toString()));
     await eventually('the service has started', () => out === 'started 80\n');
@@ -147,8 +106,8 @@ describe('cg agent', () => {
     const text = 'writeDir: etc\nlog: json\nprojects:\n  - apiKeyFile: key\n  - apiKeyFile: shared-key\n';
     shell.write('agent.yaml', text);
     const withoutKeyVariable = { CG_AGENT_API_KEY_FILE: '' };
-    const agent = startAgentWith(withoutKeyVariable, '--config', 'agent.yaml');
-    await waitForFile('etc/mail.json', '1\n');
+    const agent = agents.startWith(withoutKeyVariable, '--config', 'agent.yaml');
+    await agents.waitForFile('etc/mail.json', '1\n');
     expect(shell.read('etc/app.json')).toBe('1\n');
     const message = 'app exists in several projects. Using the one from the first project.';
     const line = await eventually('the duplicate key is reported', () =>
@@ -160,7 +119,7 @@ describe('cg agent', () => {
     expect(JSON.parse(line)).toMatchObject({ level: 'warning', message });
     shell.write('shared-key', await shared.regenerateKey());
     await shared.update('mail', 2);
-    await waitForFile('etc/mail.json', '2\n');
+    await agents.waitForFile('etc/mail.json', '2\n');
     shell.write('agent.yaml', `${text}wirte: {}\n`);
     expect(await shell.with(withoutKeyVariable, '', 'agent', '--config', 'agent.yaml')).toMatchObject({
       code: 2,
@@ -171,12 +130,12 @@ describe('cg agent', () => {
   it('recovers once it can write again', async () => {
     await fixture.create('app', 1);
     shell.write('locked', '');
-    const agent = startAgent('--write', 'app=locked/app.json');
+    const agent = agents.start('--write', 'app=locked/app.json');
     await eventually('the error is logged', () => agent.log().includes('not a directory. Retrying in'));
     rmSync(join(shell.folder, 'locked'));
-    await waitForFile('locked/app.json', '1\n');
+    await agents.waitForFile('locked/app.json', '1\n');
     // A file that is deleted manually is written again.
     rmSync(join(shell.folder, 'locked', 'app.json'));
-    await waitForFile('locked/app.json', '1\n');
+    await agents.waitForFile('locked/app.json', '1\n');
   });
 });

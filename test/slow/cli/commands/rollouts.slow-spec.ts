@@ -1,61 +1,24 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { Socket } from 'node:net';
-import { CommandLine, like, waitForExit } from '../../../support/cli/command-line';
+import { type CommandLine, like } from '../../../support/cli/command-line';
+import { hosts, WebProject } from '../../../support/cli/web-project';
 import { eventually } from '../../../support/common/eventually';
 import { freePort } from '../../../support/common/free-port';
-import { RolloutHolder } from '../../../support/delivery/rollout-holder';
-import type { HolderOptions } from '../../../support/delivery/rollout-holder';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { TestProject, World } from '../../../support/node/world';
 
 let world: World;
+let web: WebProject;
 let project: TestProject;
 let shell: CommandLine;
-let cleanups: (() => unknown)[];
-
-const hosts = Array.from({ length: 12 }, (_, index) => `host-${index}`);
-const get = async (path: string) => (await world.asAdmin('get', path).expect(200)).body;
-const contentOf = async (projectId = project.id) => (await get(`/v1/projects/${projectId}/configs/web`)).content;
-const put = (setting: 'protection' | 'safeguards', body: object) =>
-  world.asAdmin('put', `/v1/projects/${project.id}/${setting}`).send(body).expect(200);
 
 beforeAll(async () => void (world = await sharedWorld()));
 beforeEach(async () => {
-  project = await world.aProject();
-  await world.aConfig(project, await world.aSchema({}), 'web', { port: 1, hosts });
-  shell = CommandLine.in(world, project);
-  cleanups = [() => shell.remove()];
+  web = await WebProject.create(world);
+  ({ project, shell } = web);
 });
-afterEach(async () => {
-  for (const cleanup of cleanups) await cleanup();
-});
-
-async function anInstance(options: HolderOptions, apiKey = project.apiKey): Promise<RolloutHolder> {
-  const holder = await RolloutHolder.connect(world.url, apiKey, options);
-  cleanups.push(() => holder.leave());
-  return holder;
-}
-
-async function anEnvironment(name: string): Promise<{ id: string; apiKey: string }> {
-  return (await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name }).expect(201)).body;
-}
-
-/** Starts `cg`. `printed` waits for a pattern on stderr, and resolves with its first group. */
-function start(args: readonly string[], variables = {}) {
-  const child = shell.start(args, variables);
-  cleanups.push(() => child.kill());
-  const exit = waitForExit(child);
-  let err = '';
-  child.stderr?.on('data', (text: string) => (err += text));
-  const printed = (pattern: RegExp): Promise<string> =>
-    eventually(`cg prints ${pattern}`, (seen) => {
-      const match = pattern.exec(seen(err));
-      if (!match && child.stderr?.readableEnded) throw new Error(`cg exited without printing ${pattern}:\n${err}`);
-      return match ? (match[1] ?? '') : undefined;
-    });
-  return { child, exit, printed };
-}
+afterEach(() => web.close());
 
 /** A proxy in front of the node that can be taken down. */
 async function aProxy() {
@@ -71,30 +34,30 @@ async function aProxy() {
     for (const socket of sockets) socket.destroy();
   };
   await open();
-  cleanups.push(close);
+  web.cleanups.push(close);
   return { url: `http://127.0.0.1:${port}`, open, close };
 }
 
 describe('--stages', () => {
   it('rolls out one promoted field', async () => {
-    const production = await anEnvironment('production');
+    const production = await web.anEnvironment('production');
     await world.asAdmin('post', `/v1/projects/${production.id}/promotions`).send({}).expect(200);
     await shell.cg('set', 'web', '{"port": 2}', '--confirm');
-    await anInstance({ instance: 'web-1' }, production.apiKey);
+    await web.anInstance({ instance: 'web-1' }, production.apiKey);
     const started = await shell.cg('promote', 'production', 'web#/port', '--stages', '--detach', '--yes');
     expect(started).toMatchObject({ code: 0, out: like(/\/port 1 → 2/), err: like(/Started rollout/) });
     expect(started.out).not.toContain('hosts');
   });
 
   it('follows a promotion through an outage, and exits with 1, the reason and the former holders when it halts', async () => {
-    const production = await anEnvironment('production');
+    const production = await web.anEnvironment('production');
     await world.asAdmin('post', `/v1/projects/${production.id}/promotions`).send({}).expect(200);
     const change = { content: { port: 2, hosts }, expectedVersion: 1 };
     await world.asAdmin('put', `/v1/projects/${project.id}/configs/web`).send(change).expect(200);
-    const holder = await anInstance({ instance: 'web-1' }, production.apiKey);
+    const holder = await web.anInstance({ instance: 'web-1' }, production.apiKey);
     const proxy = await aProxy();
 
-    const promotion = start(['promote', '--stages', 'production'], { CG_URL: proxy.url });
+    const promotion = web.start(['promote', '--stages', 'production'], { CG_URL: proxy.url });
     await promotion.printed(/Stage 1 of 3: 10% for 10m/);
     proxy.close();
     await promotion.printed(/Retrying/);
@@ -106,15 +69,15 @@ describe('--stages', () => {
       out: like(/\/port 1 → 2/),
       err: like(/halted in stage 1 of 3: .*Port [^\u001b]* is taken.*\n {2}shop: web-1 \(rejected\)\n/s),
     });
-    expect(await contentOf(production.id)).toMatchObject({ port: 1 });
+    expect(await web.contentOf(production.id)).toMatchObject({ port: 1 });
   });
 });
 
 describe('cg rollout', () => {
   it('controls a rollout that goes on after Ctrl-C', async () => {
-    await put('safeguards', { stages: [{ percent: 100, seconds: 3_600 }] });
-    await anInstance({ instance: 'web-1' });
-    const author = start(['set', 'web#/port', '--stages', '2']);
+    await web.put('safeguards', { stages: [{ percent: 100, seconds: 3_600 }] });
+    await web.anInstance({ instance: 'web-1' });
+    const author = web.start(['set', 'web#/port', '--stages', '2']);
     const id = await author.printed(/Started rollout (\w{8}).*Stage 1 of 1: 100% for 1h/s);
     const rollout = (command: string, ...args: string[]) => shell.cg('rollout', command, id, ...args);
     author.child.kill('SIGINT');
@@ -145,6 +108,6 @@ describe('cg rollout', () => {
     expect((await shell.cg('rollout', 'list', '-p', project.name)).out).toMatch(
       new RegExp(`\n${id} +finished +1 of 1 `),
     );
-    expect(await contentOf()).toMatchObject({ port: 2 });
+    expect(await web.contentOf()).toMatchObject({ port: 2 });
   });
 });
