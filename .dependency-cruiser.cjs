@@ -15,7 +15,7 @@ const serverGroups = {
     'sso',
     'console',
   ],
-  content: ['write-gate', 'schemas', 'secret-values', 'configs', 'secrets', 'delegation', 'shares'],
+  content: ['pending-changes', 'write-gate', 'schemas', 'secret-values', 'configs', 'secrets', 'delegation', 'shares'],
   changes: [
     'changesets',
     'undo',
@@ -26,18 +26,21 @@ const serverGroups = {
     'replace',
     'retention',
   ],
-  delivery: ['read', 'instances', 'judging', 'turns', 'rollouts', 'change-health', 'mirror', 'webhooks'],
+  delivery: ['read', 'mirror'],
+  safety: ['instances', 'judging', 'turns', 'rollouts', 'change-health'],
+  webhooks: [],
   views: ['comparison', 'activity', 'overview', 'value-table', 'access-review'],
-  node: ['project-creation', 'deletions', 'cluster', 'backup', 'health', 'telemetry', 'app', 'demo', 'operator'],
+  lifecycle: ['project-creation', 'deletions'],
+  node: ['cluster', 'backup', 'health', 'telemetry', 'app', 'demo', 'operator'],
 };
 /** The groups of cg, lowest first. */
 const cliGroups = ['terminal', 'files', 'api', 'processes', 'agent', 'commands'];
 const changeRequestFolders = ['rules', 'commands', 'input', 'reading', 'publishing', 'protection', 'comments', 'api'];
 /** The other ordered folders, lowest first. Their tests follow the order too. */
 const orderedFolders = {
-  'apps/server/src/delivery/turns': ['rule', 'log', 'api'],
-  'apps/server/src/delivery/rollouts': ['rule', 'evidence', 'commands', 'conductor', 'api'],
-  'apps/server/src/delivery/change-health': ['rule', 'log', 'observation', 'api'],
+  'apps/server/src/safety/turns': ['rule', 'log', 'api'],
+  'apps/server/src/safety/rollouts': ['rule', 'evidence', 'commands', 'conductor', 'api'],
+  'apps/server/src/safety/change-health': ['rule', 'log', 'observation', 'api'],
   'apps/console/src': ['json', 'api', 'ui', 'editing', 'shell', 'screens'],
   'apps/console/src/editing': ['schema', 'document', 'publishing', 'secret-inputs', 'form', 'schema-table'],
   'libs/client/src': [
@@ -89,10 +92,10 @@ module.exports = {
     ...Object.entries(orderedFolders).flatMap(([parent, folders]) => layerRules(parent, folders)),
     {
       name: 'change-health-judges-without-rollouts',
-      comment: 'Both use the rules in delivery/judging. Only the code that collects reports is shared directly.',
+      comment: 'Both use the rules in safety/judging. Only the code that collects reports is shared directly.',
       severity: 'error',
-      from: { path: '^apps/server/src/delivery/change-health/(rule|log)/' },
-      to: { path: '^apps/server/src/delivery/rollouts/' },
+      from: { path: '^apps/server/src/safety/change-health/(rule|log)/' },
+      to: { path: '^apps/server/src/safety/rollouts/' },
     },
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expandQuery } from '../../apps/server/src/delivery/rollouts/rule/check-results.rules';
+import { expandQuery } from '../../apps/server/src/safety/rollouts/rule/check-results.rules';
 import { sampleUnlessNightly } from '../support/runner/cases';
 import { describeUnless, withoutTools } from '../support/runner/skip-reasons';
 import { rulesDirectory } from './rules';

@@ -1,6 +1,6 @@
 import { loadavg } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
-import { reportMs } from '../../apps/server/src/delivery/change-health/rule/window.rules';
+import { reportMs } from '../../apps/server/src/safety/change-health/rule/window.rules';
 import type { ActivityDto } from '../../apps/server/src/views/activity/activity.dto';
 import { eventually } from '../support/common/eventually';
 import { BenchCluster } from './bench-cluster';

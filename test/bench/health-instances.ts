@@ -1,7 +1,7 @@
 // Simulates a fleet that watches one config, and takes part in the health windows of its changes.
 import type { Socket } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
-import { reportMs } from '../../apps/server/src/delivery/change-health/rule/window.rules';
+import { reportMs } from '../../apps/server/src/safety/change-health/rule/window.rules';
 import type { HealthEventDto } from '../../apps/server/src/delivery/read/watch/watch-events.dto';
 import { replyText, send } from '../cluster/clients/request';
 import { connectBare, openClients } from './bare-clients';

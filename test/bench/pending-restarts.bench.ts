@@ -1,7 +1,7 @@
 import { loadavg } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
-import { reportMs } from '../../apps/server/src/delivery/change-health/rule/window.rules';
-import type { InstancesDto } from '../../apps/server/src/delivery/instances/instances.dto';
+import { reportMs } from '../../apps/server/src/safety/change-health/rule/window.rules';
+import type { InstancesDto } from '../../apps/server/src/safety/instances/instances.dto';
 import { eventually } from '../support/common/eventually';
 import { BenchCluster } from './bench-cluster';
 import { createBenchDirectory } from './bench-directory';

@@ -20,8 +20,8 @@ import type { SetRetention } from '../../apps/server/src/changes/retention/comma
 import { HistoryPruner } from '../../apps/server/src/changes/retention/history-pruner';
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
 import { users } from '../../apps/server/src/access/users/users.table';
-import { createWebhook } from '../../apps/server/src/delivery/webhooks/commands/create-webhook.command';
-import { deleteWebhook } from '../../apps/server/src/delivery/webhooks/commands/delete-webhook.command';
+import { createWebhook } from '../../apps/server/src/webhooks/commands/create-webhook.command';
+import { deleteWebhook } from '../../apps/server/src/webhooks/commands/delete-webhook.command';
 import { eventually } from '../support/common/eventually';
 
 export const key = 'pricing.rules';

@@ -1,4 +1,4 @@
-import { counterPeriods } from '../../apps/server/src/delivery/change-health/rule/window.rules';
+import { counterPeriods } from '../../apps/server/src/safety/change-health/rule/window.rules';
 import { connectWithRuntime, systemRuntime } from '../../libs/client/src/connect';
 import type { connect } from '../../libs/client/src/connect';
 import { SimulatedClock } from '../../libs/client/test/simulated-clock';

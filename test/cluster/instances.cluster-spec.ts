@@ -1,4 +1,4 @@
-import type { InstancesDto } from '../../apps/server/src/delivery/instances/instances.dto';
+import type { InstancesDto } from '../../apps/server/src/safety/instances/instances.dto';
 import { connect } from '../../libs/client/src';
 import { EventStream } from '../support/delivery/event-stream';
 import { eventually } from '../support/common/eventually';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
-import type { RolloutDto } from '../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import type { RolloutDto } from '../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import { eventually } from '../support/common/eventually';
 import { withReplicas } from './database-engine/with-replicas';
 import { withCluster } from './processes/cluster-of-processes';

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../support/common/eventually';
 import { fastDirectory } from '../support/postgres/postgres-directory';
-import { RolloutHolder } from '../support/delivery/rollout-holder';
+import { RolloutHolder } from '../support/safety/rollout-holder';
 import { describeUnless } from '../support/runner/skip-reasons';
 import { buildRelease, previousRelease as release, releasedBuilds, withoutRelease } from './builds/released-build';
 import { withCluster } from './processes/cluster-of-processes';

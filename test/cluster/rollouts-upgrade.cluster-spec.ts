@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { newestClusterVersion } from '../../apps/server/src/common/release';
-import { maxRank, rankOf } from '../../apps/server/src/delivery/rollouts/rule/cuts.rules';
+import { maxRank, rankOf } from '../../apps/server/src/safety/rollouts/rule/cuts.rules';
 import { connect } from '../../libs/client/src';
 import { eventually } from '../support/common/eventually';
 import { fastDirectory } from '../support/postgres/postgres-directory';

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { InstanceDto } from '../../apps/server/src/delivery/instances/instances.dto';
+import type { InstanceDto } from '../../apps/server/src/safety/instances/instances.dto';
 import { Driver } from '../conformance/driver';
 import type { ListenerCall, Options, Status } from '../conformance/protocol';
 import { eventually } from '../support/common/eventually';

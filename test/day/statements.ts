@@ -1,6 +1,6 @@
 // Turns the API's responses into the statements that the oracle judges, in the same way for both worlds.
-import type { ChangeHealthDto } from '../../apps/server/src/delivery/change-health/api/change-health.dto';
-import type { RolloutDto } from '../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import type { ChangeHealthDto } from '../../apps/server/src/safety/change-health/api/change-health.dto';
+import type { RolloutDto } from '../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import { loadConsoleModule } from './console-module';
 import type { ChangeStatement, RolloutStatement, Statements } from './world';
 

@@ -1,6 +1,6 @@
 import { eventually } from '../support/common/eventually';
 import { skipSeconds } from '../support/common/frozen-clock';
-import { HealthSuite } from '../support/delivery/health-suite';
+import { HealthSuite } from '../support/safety/health-suite';
 
 const suite = new HealthSuite();
 

@@ -1,10 +1,10 @@
-import type { AppRestartsDto } from '../../apps/server/src/delivery/instances/app-restarts.dto';
-import { maxWaitMs } from '../../apps/server/src/delivery/turns/api/turns.service';
+import type { AppRestartsDto } from '../../apps/server/src/safety/instances/app-restarts.dto';
+import { maxWaitMs } from '../../apps/server/src/safety/turns/api/turns.service';
 import { replace, ValueChanges } from '../support/changes/value-changes';
 import { eventually } from '../support/common/eventually';
 import { inMinutes, skipMinutes } from '../support/common/frozen-clock';
-import { HealthSuite } from '../support/delivery/health-suite';
-import { TurnTakers } from '../support/delivery/turn-takers';
+import { HealthSuite } from '../support/safety/health-suite';
+import { TurnTakers } from '../support/safety/turn-takers';
 
 const suite = new HealthSuite();
 let app: TurnTakers;

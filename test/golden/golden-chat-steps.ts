@@ -1,12 +1,6 @@
-import {
-  createWebhook,
-  createWebhookV3,
-} from '../../apps/server/src/delivery/webhooks/commands/create-webhook.command';
-import { encryptWebhookUrls } from '../../apps/server/src/delivery/webhooks/commands/encrypt-webhook-urls.command';
-import {
-  updateWebhook,
-  updateWebhookV3,
-} from '../../apps/server/src/delivery/webhooks/commands/update-webhook.command';
+import { createWebhook, createWebhookV3 } from '../../apps/server/src/webhooks/commands/create-webhook.command';
+import { encryptWebhookUrls } from '../../apps/server/src/webhooks/commands/encrypt-webhook-urls.command';
+import { updateWebhook, updateWebhookV3 } from '../../apps/server/src/webhooks/commands/update-webhook.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 

@@ -5,7 +5,7 @@ import {
   createEnvironment,
   createEnvironmentV2,
 } from '../../apps/server/src/changes/environments/commands/create-environment.command';
-import { setSafeguardsV2 } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
+import { setSafeguardsV2 } from '../../apps/server/src/safety/rollouts/commands/set-safeguards.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 

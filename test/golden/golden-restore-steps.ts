@@ -10,11 +10,11 @@ import { deleteUser } from '../../apps/server/src/access/users/commands/delete-u
 import { eraseUser } from '../../apps/server/src/access/users/commands/erase-user.command';
 import { removeUser, removeUserKeepingName } from '../../apps/server/src/access/users/commands/remove-user.command';
 import { restoreUser } from '../../apps/server/src/access/users/commands/restore-user.command';
-import { createWebhookV1 } from '../../apps/server/src/delivery/webhooks/commands/create-webhook.command';
-import { deleteWebhook } from '../../apps/server/src/delivery/webhooks/commands/delete-webhook.command';
-import { removeWebhook } from '../../apps/server/src/delivery/webhooks/commands/remove-webhook.command';
-import { restoreWebhook } from '../../apps/server/src/delivery/webhooks/commands/restore-webhook.command';
-import { testWebhook } from '../../apps/server/src/delivery/webhooks/commands/test-webhook.command';
+import { createWebhookV1 } from '../../apps/server/src/webhooks/commands/create-webhook.command';
+import { deleteWebhook } from '../../apps/server/src/webhooks/commands/delete-webhook.command';
+import { removeWebhook } from '../../apps/server/src/webhooks/commands/remove-webhook.command';
+import { restoreWebhook } from '../../apps/server/src/webhooks/commands/restore-webhook.command';
+import { testWebhook } from '../../apps/server/src/webhooks/commands/test-webhook.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 

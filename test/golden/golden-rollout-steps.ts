@@ -31,18 +31,15 @@ import {
   finishRollout,
   haltOnEvidence,
   updateRollout,
-} from '../../apps/server/src/delivery/rollouts/commands/conduct-rollout.command';
-import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
-import type { RolloutAction } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
-import { recordTurns } from '../../apps/server/src/delivery/turns/log/record-turns.command';
-import { recordWindow } from '../../apps/server/src/delivery/change-health/log/record-window.command';
-import { storeEvidence } from '../../apps/server/src/delivery/rollouts/commands/store-evidence.command';
-import {
-  setSafeguards,
-  setSafeguardsV2,
-} from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
-import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
-import { succeedClusterV2 } from '../../apps/server/src/delivery/rollouts/commands/succeed-cluster.command';
+} from '../../apps/server/src/safety/rollouts/commands/conduct-rollout.command';
+import { controlRollout } from '../../apps/server/src/safety/rollouts/commands/control-rollout.command';
+import type { RolloutAction } from '../../apps/server/src/safety/rollouts/commands/control-rollout.command';
+import { recordTurns } from '../../apps/server/src/safety/turns/log/record-turns.command';
+import { recordWindow } from '../../apps/server/src/safety/change-health/log/record-window.command';
+import { storeEvidence } from '../../apps/server/src/safety/rollouts/commands/store-evidence.command';
+import { setSafeguards, setSafeguardsV2 } from '../../apps/server/src/safety/rollouts/commands/set-safeguards.command';
+import { startRollout } from '../../apps/server/src/safety/rollouts/commands/start-rollout.command';
+import { succeedClusterV2 } from '../../apps/server/src/safety/rollouts/commands/succeed-cluster.command';
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
 import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
 import { step } from './golden-step';

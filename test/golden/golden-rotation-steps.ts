@@ -23,7 +23,7 @@ import {
   startRotation,
   finishRepeatedRotation,
   finishRotation,
-} from '../../apps/server/src/delivery/rollouts/commands/roll-out-rotation.command';
+} from '../../apps/server/src/safety/rollouts/commands/roll-out-rotation.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 

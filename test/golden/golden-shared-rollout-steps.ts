@@ -7,12 +7,12 @@ import { putSecret } from '../../apps/server/src/content/secrets/commands/put-se
 import { linkConfig } from '../../apps/server/src/content/shares/commands/link-config.command';
 import { shareConfig } from '../../apps/server/src/content/shares/commands/share-config.command';
 import { unshareConfig } from '../../apps/server/src/content/shares/commands/unshare-config.command';
-import { finishRollout, updateRollout } from '../../apps/server/src/delivery/rollouts/commands/conduct-rollout.command';
+import { finishRollout, updateRollout } from '../../apps/server/src/safety/rollouts/commands/conduct-rollout.command';
 import {
   finishRotation,
   startRotation,
-} from '../../apps/server/src/delivery/rollouts/commands/roll-out-rotation.command';
-import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
+} from '../../apps/server/src/safety/rollouts/commands/roll-out-rotation.command';
+import { startRollout } from '../../apps/server/src/safety/rollouts/commands/start-rollout.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 

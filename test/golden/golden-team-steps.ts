@@ -11,7 +11,7 @@ import { createEnvironmentLike } from '../../apps/server/src/changes/environment
 import { createEnvironment } from '../../apps/server/src/changes/environments/commands/create-environment.command';
 import { createProjectLike } from '../../apps/server/src/changes/environments/commands/create-project-like.command';
 import { setDelegation } from '../../apps/server/src/content/delegation/commands/set-delegation.command';
-import { setSafeguardsV2 } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
+import { setSafeguardsV2 } from '../../apps/server/src/safety/rollouts/commands/set-safeguards.command';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 

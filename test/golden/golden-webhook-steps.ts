@@ -1,14 +1,14 @@
-import { createWebhookV1 } from '../../apps/server/src/delivery/webhooks/commands/create-webhook.command';
-import { hardDeleteWebhook } from '../../apps/server/src/delivery/webhooks/commands/hard-delete-webhook.command';
-import { disableWebhook } from '../../apps/server/src/delivery/webhooks/commands/disable-webhook.command';
+import { createWebhookV1 } from '../../apps/server/src/webhooks/commands/create-webhook.command';
+import { hardDeleteWebhook } from '../../apps/server/src/webhooks/commands/hard-delete-webhook.command';
+import { disableWebhook } from '../../apps/server/src/webhooks/commands/disable-webhook.command';
 import {
   recordWebhookProgressV1,
   recordWebhookProgress,
-} from '../../apps/server/src/delivery/webhooks/commands/record-webhook-progress.command';
-import { redeliverWebhook } from '../../apps/server/src/delivery/webhooks/commands/redeliver-webhook.command';
-import { rotateWebhookSecret } from '../../apps/server/src/delivery/webhooks/commands/rotate-webhook-secret.command';
-import { testWebhook } from '../../apps/server/src/delivery/webhooks/commands/test-webhook.command';
-import { updateWebhookV1 } from '../../apps/server/src/delivery/webhooks/commands/update-webhook.command';
+} from '../../apps/server/src/webhooks/commands/record-webhook-progress.command';
+import { redeliverWebhook } from '../../apps/server/src/webhooks/commands/redeliver-webhook.command';
+import { rotateWebhookSecret } from '../../apps/server/src/webhooks/commands/rotate-webhook-secret.command';
+import { testWebhook } from '../../apps/server/src/webhooks/commands/test-webhook.command';
+import { updateWebhookV1 } from '../../apps/server/src/webhooks/commands/update-webhook.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 

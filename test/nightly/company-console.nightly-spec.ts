@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { closeSharedBrowser, ConsoleUser, sharedBrowser } from '../support/console/console-page';
 import { describeConsole } from '../support/console/console-suite';
-import { HealthSuite } from '../support/delivery/health-suite';
+import { HealthSuite } from '../support/safety/health-suite';
 import { aConsumer } from '../support/delivery/linked-projects';
 
 describeConsole('the console in a company', () => {

@@ -1,8 +1,8 @@
 import { eventually } from '../support/common/eventually';
 import { closeSharedBrowser, ConsoleUser, sharedBrowser } from '../support/console/console-page';
 import { describeConsole } from '../support/console/console-suite';
-import { HealthSuite } from '../support/delivery/health-suite';
-import { longStages, Rollouts } from '../support/delivery/rollouts';
+import { HealthSuite } from '../support/safety/health-suite';
+import { longStages, Rollouts } from '../support/safety/rollouts';
 
 describeConsole('the console while an app is worse', () => {
   let user: ConsoleUser;

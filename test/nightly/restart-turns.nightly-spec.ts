@@ -1,8 +1,8 @@
-import { TurnConductor } from '../../apps/server/src/delivery/turns/api/turn-conductor';
+import { TurnConductor } from '../../apps/server/src/safety/turns/api/turn-conductor';
 import { closeSharedBrowser, ConsoleUser, sharedBrowser } from '../support/console/console-page';
 import { describeConsole } from '../support/console/console-suite';
-import { HealthSuite } from '../support/delivery/health-suite';
-import { TurnTakers } from '../support/delivery/turn-takers';
+import { HealthSuite } from '../support/safety/health-suite';
+import { TurnTakers } from '../support/safety/turn-takers';
 
 describeConsole('the console while an app restarts in turns', () => {
   let user: ConsoleUser;

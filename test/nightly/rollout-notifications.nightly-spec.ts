@@ -1,7 +1,7 @@
 import { discount, initial, RolloutSuite } from '../e2e/rollouts/suite';
 import { eventually } from '../support/common/eventually';
 import { freezeLogClock } from '../support/common/frozen-clock';
-import { longStages } from '../support/delivery/rollouts';
+import { longStages } from '../support/safety/rollouts';
 import { ValueChanges } from '../support/changes/value-changes';
 import { WebhookReceiver } from '../support/delivery/webhook-receiver';
 

@@ -1,7 +1,7 @@
 import { CommandLine, like, waitForExit } from '../support/cli/command-line';
 import { eventually } from '../support/common/eventually';
-import type { HealthReporter } from '../support/delivery/health-reporter';
-import { HealthSuite } from '../support/delivery/health-suite';
+import type { HealthReporter } from '../support/safety/health-reporter';
+import { HealthSuite } from '../support/safety/health-suite';
 
 describe('cg wait --healthy-for', () => {
   const suite = new HealthSuite();

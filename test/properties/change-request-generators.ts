@@ -18,8 +18,8 @@ import { removeProtection } from '../../apps/server/src/changes/change-requests/
 import { setProtection } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
 import { stopChangeRequest } from '../../apps/server/src/changes/change-requests/commands/stop-change-request.command';
 import { withdrawChangeRequest } from '../../apps/server/src/changes/change-requests/commands/withdraw-change-request.command';
-import type { ChangeRequestEntity } from '../../apps/server/src/content/write-gate/tables/change-request.entity';
-import { changeRequests, undoableChanges } from '../../apps/server/src/content/write-gate/tables/change-request.table';
+import type { ChangeRequestEntity } from '../../apps/server/src/content/pending-changes/change-request.entity';
+import { changeRequests, undoableChanges } from '../../apps/server/src/content/pending-changes/change-request.table';
 import { configsOwnedBy } from '../../apps/server/src/content/write-gate/temporary-values.rules';
 import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/rules/write-change-request.rules';
 import type { ChangesetItem } from '../../apps/server/src/changes/changesets/changeset.rules';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { configs } from '../../apps/server/src/content/configs/tables/configs.table';
-import { rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
+import { rollouts } from '../../apps/server/src/content/pending-changes/rollouts.table';
 import { sampleUnlessNightly } from '../support/runner/cases';
 import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';

@@ -100,7 +100,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'starts a rollout without approval',
-    file: 'apps/server/src/delivery/rollouts/commands/start-rollout.command.ts',
+    file: 'apps/server/src/safety/rollouts/commands/start-rollout.command.ts',
     find: 'requirePublishable(state, changeset, context);',
     replace: "state.of(changeRequests).get(changeset.changesetId) ?? reject('request-not-found');",
   },

@@ -4,7 +4,7 @@ import { removeProject } from '../../apps/server/src/access/projects/commands/re
 import { removeSchema } from '../../apps/server/src/content/schemas/commands/remove-schema.command';
 import { eraseUser } from '../../apps/server/src/access/users/commands/erase-user.command';
 import { removeUser, removeUserKeepingName } from '../../apps/server/src/access/users/commands/remove-user.command';
-import { removeWebhook } from '../../apps/server/src/delivery/webhooks/commands/remove-webhook.command';
+import { removeWebhook } from '../../apps/server/src/webhooks/commands/remove-webhook.command';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';

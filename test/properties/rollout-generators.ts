@@ -10,7 +10,7 @@ import {
   openChangeRequestV4,
   openChangeRequestV5,
 } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
-import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../apps/server/src/content/pending-changes/change-request.table';
 import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/rules/write-change-request.rules';
 import { restoreLastGood } from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
 import { hashChangeRequest } from '../../apps/server/src/changes/changesets/publication.rules';
@@ -18,22 +18,19 @@ import {
   finishRollout,
   haltOnEvidence,
   updateRollout,
-} from '../../apps/server/src/delivery/rollouts/commands/conduct-rollout.command';
-import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
-import { healthWindows } from '../../apps/server/src/delivery/change-health/log/health.table';
-import { recordTurns } from '../../apps/server/src/delivery/turns/log/record-turns.command';
-import { restartRounds } from '../../apps/server/src/delivery/turns/log/turns.table';
-import { recordWindow } from '../../apps/server/src/delivery/change-health/log/record-window.command';
-import { storeEvidence } from '../../apps/server/src/delivery/rollouts/commands/store-evidence.command';
-import {
-  setSafeguards,
-  setSafeguardsV2,
-} from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
-import type { SetSafeguards } from '../../apps/server/src/delivery/rollouts/commands/set-safeguards.command';
-import { startRollout } from '../../apps/server/src/delivery/rollouts/commands/start-rollout.command';
-import type { RolloutEntity } from '../../apps/server/src/content/write-gate/tables/rollout.entity';
-import { rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
-import type { AppProgress } from '../../apps/server/src/delivery/rollouts/rule/progress.rules';
+} from '../../apps/server/src/safety/rollouts/commands/conduct-rollout.command';
+import { controlRollout } from '../../apps/server/src/safety/rollouts/commands/control-rollout.command';
+import { healthWindows } from '../../apps/server/src/safety/change-health/log/health.table';
+import { recordTurns } from '../../apps/server/src/safety/turns/log/record-turns.command';
+import { restartRounds } from '../../apps/server/src/safety/turns/log/turns.table';
+import { recordWindow } from '../../apps/server/src/safety/change-health/log/record-window.command';
+import { storeEvidence } from '../../apps/server/src/safety/rollouts/commands/store-evidence.command';
+import { setSafeguards, setSafeguardsV2 } from '../../apps/server/src/safety/rollouts/commands/set-safeguards.command';
+import type { SetSafeguards } from '../../apps/server/src/safety/rollouts/commands/set-safeguards.command';
+import { startRollout } from '../../apps/server/src/safety/rollouts/commands/start-rollout.command';
+import type { RolloutEntity } from '../../apps/server/src/content/pending-changes/rollout.entity';
+import { rollouts } from '../../apps/server/src/content/pending-changes/rollouts.table';
+import type { AppProgress } from '../../apps/server/src/safety/rollouts/rule/progress.rules';
 import {
   changesetOf,
   emergencyFields,

@@ -1,8 +1,8 @@
 import { pendingSecrets } from '../../apps/server/src/content/secret-values/secrets.table';
-import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../apps/server/src/content/pending-changes/change-request.table';
 import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
-import type { Rollout, RolloutEventEntity } from '../../apps/server/src/content/write-gate/tables/rollout.entity';
-import { candidates, rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
+import type { Rollout, RolloutEventEntity } from '../../apps/server/src/content/pending-changes/rollout.entity';
+import { candidates, rollouts } from '../../apps/server/src/content/pending-changes/rollouts.table';
 import type { MachineHistory } from './invariants';
 
 const rowsOf = <Row>({ changes }: AppliedEntry, name: string): readonly Row[] =>

@@ -18,13 +18,13 @@ import {
   undoSecretInEmergency,
   undoSecretV3,
 } from '../../apps/server/src/content/secrets/commands/undo-secret.command';
-import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
-import { rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
+import { changeRequests } from '../../apps/server/src/content/pending-changes/change-request.table';
+import { rollouts } from '../../apps/server/src/content/pending-changes/rollouts.table';
 import {
   startRotation,
   finishRepeatedRotation,
   finishRotation,
-} from '../../apps/server/src/delivery/rollouts/commands/roll-out-rotation.command';
+} from '../../apps/server/src/safety/rollouts/commands/roll-out-rotation.command';
 import type { GeneratorContext } from './generator-context';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';

@@ -2,26 +2,26 @@ import {
   createWebhookV1,
   createWebhook,
   createWebhookV3,
-} from '../../apps/server/src/delivery/webhooks/commands/create-webhook.command';
-import { deleteWebhook } from '../../apps/server/src/delivery/webhooks/commands/delete-webhook.command';
-import { hardDeleteWebhook } from '../../apps/server/src/delivery/webhooks/commands/hard-delete-webhook.command';
-import { disableWebhook } from '../../apps/server/src/delivery/webhooks/commands/disable-webhook.command';
-import { encryptWebhookUrls } from '../../apps/server/src/delivery/webhooks/commands/encrypt-webhook-urls.command';
+} from '../../apps/server/src/webhooks/commands/create-webhook.command';
+import { deleteWebhook } from '../../apps/server/src/webhooks/commands/delete-webhook.command';
+import { hardDeleteWebhook } from '../../apps/server/src/webhooks/commands/hard-delete-webhook.command';
+import { disableWebhook } from '../../apps/server/src/webhooks/commands/disable-webhook.command';
+import { encryptWebhookUrls } from '../../apps/server/src/webhooks/commands/encrypt-webhook-urls.command';
 import {
   recordWebhookProgressV1,
   recordWebhookProgress,
-} from '../../apps/server/src/delivery/webhooks/commands/record-webhook-progress.command';
-import { redeliverWebhook } from '../../apps/server/src/delivery/webhooks/commands/redeliver-webhook.command';
-import { restoreWebhook } from '../../apps/server/src/delivery/webhooks/commands/restore-webhook.command';
-import { rotateWebhookSecret } from '../../apps/server/src/delivery/webhooks/commands/rotate-webhook-secret.command';
-import { testWebhook } from '../../apps/server/src/delivery/webhooks/commands/test-webhook.command';
+} from '../../apps/server/src/webhooks/commands/record-webhook-progress.command';
+import { redeliverWebhook } from '../../apps/server/src/webhooks/commands/redeliver-webhook.command';
+import { restoreWebhook } from '../../apps/server/src/webhooks/commands/restore-webhook.command';
+import { rotateWebhookSecret } from '../../apps/server/src/webhooks/commands/rotate-webhook-secret.command';
+import { testWebhook } from '../../apps/server/src/webhooks/commands/test-webhook.command';
 import {
   updateWebhookV1,
   updateWebhook,
   updateWebhookV3,
-} from '../../apps/server/src/delivery/webhooks/commands/update-webhook.command';
-import { eventTypes } from '../../apps/server/src/delivery/webhooks/webhook.rules';
-import { webhookDeliveries, webhooks as webhooksTable } from '../../apps/server/src/delivery/webhooks/webhooks.table';
+} from '../../apps/server/src/webhooks/commands/update-webhook.command';
+import { eventTypes } from '../../apps/server/src/webhooks/webhook.rules';
+import { webhookDeliveries, webhooks as webhooksTable } from '../../apps/server/src/webhooks/webhooks.table';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';

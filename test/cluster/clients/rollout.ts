@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import type { RolloutDto } from '../../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import { eventually } from '../../support/common/eventually';
 import { poll } from '../../support/common/poll';
 import type { Administrator } from './administrator';

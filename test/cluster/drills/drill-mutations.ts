@@ -8,13 +8,13 @@ export interface DrillMutation extends BuildMutation {
   readonly failure: RegExp;
 }
 
-const verdictRules = 'apps/server/src/delivery/rollouts/rule/verdict.rules.js';
-const lossRules = 'apps/server/src/delivery/judging/loss-comparison.rules.js';
+const verdictRules = 'apps/server/src/safety/rollouts/rule/verdict.rules.js';
+const lossRules = 'apps/server/src/safety/judging/loss-comparison.rules.js';
 
 export const drillMutations: readonly DrillMutation[] = [
   {
     name: 'no-rejection',
-    file: 'apps/server/src/delivery/rollouts/api/health-reports.js',
+    file: 'apps/server/src/safety/rollouts/api/health-reports.js',
     original: 'if (!role) return;',
     mutated: "if (!role || dto.status === 'rejected') return;",
     drill: 'listener',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import type { ChangeHealthDto } from '../../../apps/server/src/delivery/change-health/api/change-health.dto';
+import type { ChangeHealthDto } from '../../../apps/server/src/safety/change-health/api/change-health.dto';
 import { poll } from '../../support/common/poll';
 import type { App } from './apps';
 import type { Deployment } from './deployment';

@@ -1,5 +1,5 @@
-import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
-import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import type { InstancesDto } from '../../../apps/server/src/safety/instances/instances.dto';
+import type { RolloutDto } from '../../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import { type AppOptions, RestartingApp } from '../../support/cli/restarting-app';
 import { eventually } from '../../support/common/eventually';
 import { Haproxy } from '../../support/processes/haproxy';

@@ -2,7 +2,7 @@
 // must tell such rows from those of a stop that still holds.
 import { newestClusterVersion } from '../../../apps/server/src/common/release';
 import { eventually } from '../../support/common/eventually';
-import { HealthReporter } from '../../support/delivery/health-reporter';
+import { HealthReporter } from '../../support/safety/health-reporter';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
 import { upgrade, waitForVersion } from '../rollouts/mixed-builds';
 import { RestartedProject } from './restarted-project';

@@ -11,7 +11,7 @@ interface RolloutMutation extends BuildMutation {
 export const rolloutMutations: readonly RolloutMutation[] = [
   {
     name: 'candidates-for-everyone',
-    file: 'apps/server/src/delivery/rollouts/conductor/candidate-frames.js',
+    file: 'apps/server/src/safety/rollouts/conductor/candidate-frames.js',
     original: 'offer.roleOf(name)',
     mutated: "offer.roleOf(name).replace('control', 'holder')",
     scenario: 'good',
@@ -19,7 +19,7 @@ export const rolloutMutations: readonly RolloutMutation[] = [
   },
   {
     name: 'halts-are-not-sent',
-    file: 'apps/server/src/delivery/rollouts/conductor/candidate-frames.js',
+    file: 'apps/server/src/safety/rollouts/conductor/candidate-frames.js',
     // Only a change that leaves a running rollout wakes the streams, so the holders of the last one keep its candidates.
     original: 'if (offers.length !== previous.offers.length || !offers.every(isSame)) return true;',
     mutated: 'if (offers.some(({ isHalted }) => !isHalted)) return true;',
@@ -28,7 +28,7 @@ export const rolloutMutations: readonly RolloutMutation[] = [
   },
   {
     name: 'halts-only-note-their-reason',
-    file: 'apps/server/src/delivery/rollouts/commands/control-rollout.command.js',
+    file: 'apps/server/src/safety/rollouts/commands/control-rollout.command.js',
     original: 'state: target,',
     mutated: "state: action === 'halt' ? rollout.state : target,",
     scenario: 'halt-races-finish',

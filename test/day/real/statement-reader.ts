@@ -1,5 +1,5 @@
-import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
-import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import type { InstancesDto } from '../../../apps/server/src/safety/instances/instances.dto';
+import type { RolloutDto } from '../../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import type { ActivityDto, PageOfActivityDto } from '../../../apps/server/src/views/activity/activity.dto';
 import type { OverviewDto } from '../../../apps/server/src/views/overview/overview.dto';
 import { isAmbiguous, isRetryable, replyText } from '../../cluster/clients/request';

@@ -1,8 +1,8 @@
 import { ConfigRevisionEntity } from '../../../apps/server/src/content/configs/tables/config-revision.entity';
-import { RolloutEventEntity } from '../../../apps/server/src/content/write-gate/tables/rollout.entity';
-import { HealthEventEntity } from '../../../apps/server/src/delivery/change-health/log/health.entity';
-import type { AppRestartsDto } from '../../../apps/server/src/delivery/instances/app-restarts.dto';
-import { RestartStopEntity } from '../../../apps/server/src/delivery/turns/log/turn.entity';
+import { RolloutEventEntity } from '../../../apps/server/src/content/pending-changes/rollout.entity';
+import { HealthEventEntity } from '../../../apps/server/src/safety/change-health/log/health.entity';
+import type { AppRestartsDto } from '../../../apps/server/src/safety/instances/app-restarts.dto';
+import { RestartStopEntity } from '../../../apps/server/src/safety/turns/log/turn.entity';
 import type { AppliedEntry } from '../../../apps/server/src/storage/consensus/state-machine';
 import type { Announcement, ConfigValue, Publication } from '../world';
 import type { StatementReader } from './statement-reader';

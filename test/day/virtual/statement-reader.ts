@@ -1,8 +1,8 @@
-import { ChangeHealthReader } from '../../../apps/server/src/delivery/change-health/api/change-health-reader';
-import type { PublishedChange } from '../../../apps/server/src/delivery/change-health/api/change-health-reader';
-import { InstancesService } from '../../../apps/server/src/delivery/instances/instances.service';
-import { RolloutReader } from '../../../apps/server/src/delivery/rollouts/api/rollout-reader';
-import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import { ChangeHealthReader } from '../../../apps/server/src/safety/change-health/api/change-health-reader';
+import type { PublishedChange } from '../../../apps/server/src/safety/change-health/api/change-health-reader';
+import { InstancesService } from '../../../apps/server/src/safety/instances/instances.service';
+import { RolloutReader } from '../../../apps/server/src/safety/rollouts/api/rollout-reader';
+import type { RolloutDto } from '../../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import { homeOf, toChangeStatement, toRolloutStatement } from '../statements';
 import type { ChangeStatement, RolloutStatement, Statements } from '../world';
 import type { VirtualNode } from './cluster/virtual-node';

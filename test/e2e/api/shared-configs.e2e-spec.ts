@@ -2,7 +2,7 @@ import { anyJsonSchemaId } from '@config-guardian/values';
 import type { Test } from 'supertest';
 import { eventually } from '../../support/common/eventually';
 import { EventStream } from '../../support/delivery/event-stream';
-import { Rollouts } from '../../support/delivery/rollouts';
+import { Rollouts } from '../../support/safety/rollouts';
 import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
 import { expectProblem } from '../../support/http/problem';
 import type { Session, TestProject, TestSchema, World } from '../../support/node/world';

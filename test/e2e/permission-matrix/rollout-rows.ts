@@ -1,4 +1,4 @@
-import { longStages, Rollouts } from '../../support/delivery/rollouts';
+import { longStages, Rollouts } from '../../support/safety/rollouts';
 import type { MatrixFixture } from './actors';
 import { row } from './row';
 import type { Call, Row } from './row';

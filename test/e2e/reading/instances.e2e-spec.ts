@@ -1,5 +1,5 @@
 import { connect } from '../../../libs/client/src';
-import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
+import type { InstancesDto } from '../../../apps/server/src/safety/instances/instances.dto';
 import { EventStream } from '../../support/delivery/event-stream';
 import { eventually } from '../../support/common/eventually';
 import { sharedWorld } from '../../support/runner/shared-node';

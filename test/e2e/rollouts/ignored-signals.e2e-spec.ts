@@ -1,5 +1,5 @@
 import { expectProblem } from '../../support/http/problem';
-import { longStages } from '../../support/delivery/rollouts';
+import { longStages } from '../../support/safety/rollouts';
 import { discount, initial, RolloutSuite } from './suite';
 import { editRequest } from '../../support/changes/change-requests';
 

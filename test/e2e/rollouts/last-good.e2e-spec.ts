@@ -1,10 +1,10 @@
-import { WindowConductor } from '../../../apps/server/src/delivery/change-health/observation/window-conductor';
-import { Recoveries } from '../../../apps/server/src/delivery/turns/api/recoveries';
+import { WindowConductor } from '../../../apps/server/src/safety/change-health/observation/window-conductor';
+import { Recoveries } from '../../../apps/server/src/safety/turns/api/recoveries';
 import { CommandLine, like } from '../../support/cli/command-line';
 import { aConsumer } from '../../support/delivery/linked-projects';
-import { longStages } from '../../support/delivery/rollouts';
-import { recordWorseApp } from '../../support/delivery/worse-apps';
-import type { UntestedWrite } from '../../support/delivery/worse-apps';
+import { longStages } from '../../support/safety/rollouts';
+import { recordWorseApp } from '../../support/safety/worse-apps';
+import type { UntestedWrite } from '../../support/safety/worse-apps';
 import type { Session, TestProject } from '../../support/node/remote-world';
 import { initial, RolloutSuite } from './suite';
 

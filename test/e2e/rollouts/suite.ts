@@ -1,5 +1,5 @@
 import { ChangeRequests } from '../../support/changes/change-requests';
-import { longStages, Rollouts } from '../../support/delivery/rollouts';
+import { longStages, Rollouts } from '../../support/safety/rollouts';
 import { replace, ValueChanges } from '../../support/changes/value-changes';
 import { aWorld } from '../../support/node/world';
 import type { TestProject, TestSchema, World } from '../../support/node/world';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import type { RolloutDto } from '../../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
 import { Rollout } from '../../cluster/clients/rollout';
 import { NodeProcess } from '../../support/node/node-process';

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import type { ChangeHealthDto } from '../../../apps/server/src/delivery/change-health/api/change-health.dto';
-import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import type { ChangeHealthDto } from '../../../apps/server/src/safety/change-health/api/change-health.dto';
+import type { RolloutDto } from '../../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import type { Administrator } from '../../cluster/clients/administrator';
 import { Rollout } from '../../cluster/clients/rollout';
 import { eventually } from '../../support/common/eventually';

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { InstanceDto } from '../../../apps/server/src/delivery/instances/instances.dto';
+import type { InstanceDto } from '../../../apps/server/src/safety/instances/instances.dto';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
 import { eventually } from '../../support/common/eventually';
 import { NodeProcess } from '../../support/node/node-process';

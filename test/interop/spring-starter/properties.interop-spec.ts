@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { convertRepository } from '../../../apps/cli/src/commands/import/spring/convert-repository';
-import type { ChangeHealthDto } from '../../../apps/server/src/delivery/change-health/api/change-health.dto';
+import type { ChangeHealthDto } from '../../../apps/server/src/safety/change-health/api/change-health.dto';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
 import { Rollout } from '../../cluster/clients/rollout';
 import { eventually } from '../../support/common/eventually';

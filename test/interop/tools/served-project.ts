@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
-import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import type { InstancesDto } from '../../../apps/server/src/safety/instances/instances.dto';
+import type { RolloutDto } from '../../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
 import { Rollout } from '../../cluster/clients/rollout';
 import { eventually } from '../../support/common/eventually';

@@ -4,7 +4,7 @@ import { inAnHour, initialContent, mistakes, MistakeScene } from '../../support/
 import type { ConsoleUser } from '../../support/console/console-page';
 import { field } from '../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../support/console/console-suite';
-import { longStages } from '../../support/delivery/rollouts';
+import { longStages } from '../../support/safety/rollouts';
 import type { World } from '../../support/node/world';
 
 describeConsole("the server's warnings in the console", () => {

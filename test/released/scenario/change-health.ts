@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { reportMs, watchMs } from '../../../apps/server/src/delivery/change-health/rule/window.rules';
+import { reportMs, watchMs } from '../../../apps/server/src/safety/change-health/rule/window.rules';
 import { eventually } from '../../support/common/eventually';
-import { HealthReporter } from '../../support/delivery/health-reporter';
+import { HealthReporter } from '../../support/safety/health-reporter';
 import type { Seeder } from './seeder';
 import type { Receivers, SeededWebhook } from './webhooks';
 

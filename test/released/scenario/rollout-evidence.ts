@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { recoveryMs } from '../../../apps/server/src/delivery/rollouts/evidence/recovery-window.rules';
+import { recoveryMs } from '../../../apps/server/src/safety/rollouts/evidence/recovery-window.rules';
 import { eventually } from '../../support/common/eventually';
-import { RolloutHolder } from '../../support/delivery/rollout-holder';
+import { RolloutHolder } from '../../support/safety/rollout-holder';
 import type { SeededBasics } from './basics';
 import { open } from './change-requests';
 import type { Seeder } from './seeder';

@@ -1,4 +1,4 @@
-import { RolloutHolder } from '../../support/delivery/rollout-holder';
+import { RolloutHolder } from '../../support/safety/rollout-holder';
 import { logInAs } from '../recorded-users';
 import type { SeededBasics } from './basics';
 import type { ChangeRequest } from './change-requests';

@@ -1,5 +1,5 @@
 import { eventually } from '../../support/common/eventually';
-import { RolloutHolder } from '../../support/delivery/rollout-holder';
+import { RolloutHolder } from '../../support/safety/rollout-holder';
 import type { SeededBasics } from './basics';
 import type { ChangeRequest } from './change-requests';
 import { open, untilState } from './change-requests';

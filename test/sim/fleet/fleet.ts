@@ -1,13 +1,13 @@
 // Plays a scenario on a simulated clock, and records its processes as the nodes would see them.
-import { instanceKeyOf } from '../../../apps/server/src/delivery/instances/instance';
-import { startupMs } from '../../../apps/server/src/delivery/instances/process-kinds.rules';
-import { lossMemoryMs } from '../../../apps/server/src/delivery/judging/losses.rules';
-import { splitByEnd } from '../../../apps/server/src/delivery/judging/pools.rules';
-import { holdsChange, reportsHealth, youthMs } from '../../../apps/server/src/delivery/judging/process.rules';
-import type { ObservedProcess } from '../../../apps/server/src/delivery/judging/process.rules';
-import { rankOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
-import type { RoleLookup } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
-import type { Audience } from '../../../apps/server/src/delivery/rollouts/rule/stage-picks.rules';
+import { instanceKeyOf } from '../../../apps/server/src/safety/instances/instance';
+import { startupMs } from '../../../apps/server/src/safety/instances/process-kinds.rules';
+import { lossMemoryMs } from '../../../apps/server/src/safety/judging/losses.rules';
+import { splitByEnd } from '../../../apps/server/src/safety/judging/pools.rules';
+import { holdsChange, reportsHealth, youthMs } from '../../../apps/server/src/safety/judging/process.rules';
+import type { ObservedProcess } from '../../../apps/server/src/safety/judging/process.rules';
+import { rankOf } from '../../../apps/server/src/safety/rollouts/rule/cuts.rules';
+import type { RoleLookup } from '../../../apps/server/src/safety/rollouts/rule/cuts.rules';
+import type { Audience } from '../../../apps/server/src/safety/rollouts/rule/stage-picks.rules';
 import type { Random } from '../random';
 import type { AppEvent, AppPlan, Damage, Scenario } from './scenario';
 import { Traffic } from './traffic';

@@ -5,7 +5,7 @@ export type FleetMutant = Mutant & { readonly goal: string };
 
 const without = (name: string, file: string, find: string, replace: string, goal: string): FleetMutant => ({
   name,
-  file: `apps/server/src/delivery/${file}.ts`,
+  file: `apps/server/src/safety/${file}.ts`,
   find,
   replace,
   goal,

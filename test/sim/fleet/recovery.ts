@@ -1,7 +1,7 @@
 // Follows a fleet through the two minutes after a halt, with the server's recovery rule.
-import { openRecording, recordRecovery } from '../../../apps/server/src/delivery/rollouts/evidence/recording.rules';
-import { recoveryMs, recoveryRolesOf } from '../../../apps/server/src/delivery/rollouts/evidence/recovery-window.rules';
-import type { Progress } from '../../../apps/server/src/delivery/rollouts/rule/progress.rules';
+import { openRecording, recordRecovery } from '../../../apps/server/src/safety/rollouts/evidence/recording.rules';
+import { recoveryMs, recoveryRolesOf } from '../../../apps/server/src/safety/rollouts/evidence/recovery-window.rules';
+import type { Progress } from '../../../apps/server/src/safety/rollouts/rule/progress.rules';
 import type { Fleet } from './fleet';
 
 const stepMs = 1_000;

@@ -1,5 +1,5 @@
-import type { Count, Counters, ReportedCounters } from '../../../apps/server/src/delivery/instances/counters.rules';
-import { countedPeriods } from '../../../apps/server/src/delivery/judging/report-periods.rules';
+import type { Count, Counters, ReportedCounters } from '../../../apps/server/src/safety/instances/counters.rules';
+import { countedPeriods } from '../../../apps/server/src/safety/judging/report-periods.rules';
 import type { Random } from '../random';
 import type { AppPlan } from './scenario';
 

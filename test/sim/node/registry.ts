@@ -1,7 +1,7 @@
 import { defineCommand, theSystem } from '../../../apps/server/src/storage/consensus/command';
 import { CommandRegistry } from '../../../apps/server/src/storage/consensus/command.registry';
 import { encodeEnvelope } from '../../../apps/server/src/storage/consensus/envelope';
-import { writeGateFeature } from '../../../apps/server/src/content/write-gate/write-gate.feature';
+import { pendingChangesFeature } from '../../../apps/server/src/content/pending-changes/pending-changes.feature';
 import { changesetsFeature } from '../../../apps/server/src/changes/changeset-api/changesets.feature';
 import type { ChangesetItem } from '../../../apps/server/src/changes/changesets/changeset.rules';
 import type { ApplyChangeset } from '../../../apps/server/src/changes/changesets/changeset-payload';
@@ -106,7 +106,7 @@ export const aSimulatedRegistry = (): CommandRegistry =>
     usersFeature,
     rolesFeature,
     projectsFeature,
-    writeGateFeature,
+    pendingChangesFeature,
     schemasFeature,
     configsFeature,
     changesetsFeature,

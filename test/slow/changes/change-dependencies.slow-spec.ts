@@ -1,8 +1,8 @@
 import { Deadline } from '../../../apps/server/src/common/deadline';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { History } from '../../../apps/server/src/storage/consensus/history';
-import { formatChatMessage } from '../../../apps/server/src/delivery/webhooks/chat-text';
-import { readProjectEvents } from '../../../apps/server/src/delivery/webhooks/events/project-events';
+import { formatChatMessage } from '../../../apps/server/src/webhooks/chat-text';
+import { readProjectEvents } from '../../../apps/server/src/webhooks/events/project-events';
 import { ChangeRequests, editRequest } from '../../support/changes/change-requests';
 import { eventually } from '../../support/common/eventually';
 import { freezeLogClock, inMinutes, skipMinutes } from '../../support/common/frozen-clock';

@@ -14,7 +14,7 @@ import { queryOnce, temporaryDirectory } from '../../support/postgres/postgres-d
 import { aMigratedDatabase, openedDataSource } from '../../support/storage/persisted-node';
 import { expectProblem } from '../../support/http/problem';
 import { aConsumer } from '../../support/delivery/linked-projects';
-import { longStages, Rollouts } from '../../support/delivery/rollouts';
+import { longStages, Rollouts } from '../../support/safety/rollouts';
 import { downloadBackup, tablesContaining } from '../../support/storage/stored-values';
 import { replace, ValueChanges } from '../../support/changes/value-changes';
 import { aWorld, unique } from '../../support/node/world';

@@ -1,4 +1,4 @@
-import { changeRequests } from '../../../apps/server/src/content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../../apps/server/src/content/pending-changes/change-request.table';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { LogClock } from '../../../apps/server/src/storage/consensus/log/log-clock';
 import { CommandLine, like } from '../../support/cli/command-line';

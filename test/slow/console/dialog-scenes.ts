@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { deleteAndPurge } from '../../support/changes/purged-projects';
 import { field } from '../../support/console/console-page';
 import type { Scene } from '../../support/console/dialog-crawl/dialog-crawl';
-import { longStages, Rollouts } from '../../support/delivery/rollouts';
+import { longStages, Rollouts } from '../../support/safety/rollouts';
 import type { World } from '../../support/node/world';
 import { createMarkupFixture, markup } from './screens/markup-fixture';
 

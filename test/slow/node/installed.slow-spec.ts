@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { logIn } from '../../../apps/server/src/node/demo/api-session';
 import type { RequestDto } from '../../../apps/server/src/changes/change-requests/input/change-request.dto';
-import type { RolloutSummaryDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import type { RolloutSummaryDto } from '../../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import { fetchConsoleStatuses } from '../../support/console/console-files';
 import { normalizeOutputs, runSession, parseSessionSteps } from '../../support/docs/documented-session';
 import { eventually } from '../../support/common/eventually';

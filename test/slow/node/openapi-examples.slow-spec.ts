@@ -7,7 +7,7 @@ import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
 import { secretsKeys } from '../../support/content/secret-services';
 import { EventStream } from '../../support/delivery/event-stream';
-import { longStages } from '../../support/delivery/rollouts';
+import { longStages } from '../../support/safety/rollouts';
 import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
 import { ExampleScene } from '../../support/docs/example-scene';
 import { openApiDocument } from '../../support/http/openapi-document';

@@ -2,7 +2,7 @@ import { indentJson } from '@config-guardian/values';
 import { placeholders } from '../../../apps/server/src/node/app/openapi-example-bodies';
 import { CommandLine } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
-import { Rollouts } from '../../support/delivery/rollouts';
+import { Rollouts } from '../../support/safety/rollouts';
 import { DocumentationPage, withoutChromium } from '../../support/docs/documentation-page';
 import { adminPassword, aWorld } from '../../support/node/world';
 import type { World } from '../../support/node/world';

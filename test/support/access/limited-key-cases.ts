@@ -5,7 +5,7 @@ import { EventStream } from '../delivery/event-stream';
 import { temporaryDirectory } from '../postgres/postgres-directory';
 import { expectProblem } from '../http/problem';
 import type { RemoteWorld, TestProject } from '../node/remote-world';
-import { RolloutHolder } from '../delivery/rollout-holder';
+import { RolloutHolder } from '../safety/rollout-holder';
 
 /** Every config that the limited key cannot read contains this value. */
 const marker = 'marked-value';

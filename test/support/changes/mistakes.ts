@@ -1,5 +1,5 @@
 import type { JsonValue, WarningCode } from '@config-guardian/values';
-import { longStages, Rollouts } from '../delivery/rollouts';
+import { longStages, Rollouts } from '../safety/rollouts';
 import { acceptingRisks } from '../http/accepted-risks';
 import type { Method, RemoteWorld, TestProject, TestSchema } from '../node/remote-world';
 

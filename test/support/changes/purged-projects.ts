@@ -1,4 +1,4 @@
-import { DeletionPurger } from '../../../apps/server/src/node/deletions/deletion-purger';
+import { DeletionPurger } from '../../../apps/server/src/lifecycle/deletions/deletion-purger';
 import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
 import type { TestProject, World } from '../node/world';
 

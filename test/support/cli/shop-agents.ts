@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
+import type { InstancesDto } from '../../../apps/server/src/safety/instances/instances.dto';
 import { eventually } from '../common/eventually';
 import type { WatchFixture } from '../delivery/watch-fixture';
 import type { World } from '../node/world';

@@ -1,5 +1,5 @@
 import { eventually } from '../common/eventually';
-import { type HolderOptions, RolloutHolder } from '../delivery/rollout-holder';
+import { type HolderOptions, RolloutHolder } from '../safety/rollout-holder';
 import type { TestProject, World } from '../node/world';
 import { CommandLine, waitForExit } from './command-line';
 

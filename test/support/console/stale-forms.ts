@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import type { Session, TestProject, World } from '../node/world';
-import { longStages } from '../delivery/rollouts';
+import { longStages } from '../safety/rollouts';
 import { unique } from '../node/remote-world';
 import type { ConsoleUser } from './console-page';
 import { field } from './console-page';

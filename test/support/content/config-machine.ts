@@ -1,4 +1,4 @@
-import { writeGateFeature } from '../../../apps/server/src/content/write-gate/write-gate.feature';
+import { pendingChangesFeature } from '../../../apps/server/src/content/pending-changes/pending-changes.feature';
 import { Deadline } from '../../../apps/server/src/common/deadline';
 import type { RequestContext } from '../../../apps/server/src/common/http/request-context';
 import { Rejected } from '../../../apps/server/src/common/problems/rejected';
@@ -38,7 +38,7 @@ export function aConfigMachine(...extraFeatures: readonly Feature[]): MachineWit
     rolesFeature,
     projectsFeature,
     schemasFeature,
-    writeGateFeature,
+    pendingChangesFeature,
     secretValuesFeature,
     configsFeature,
     secretsFeature,

@@ -21,7 +21,7 @@ import { linkConfig } from '../../../apps/server/src/content/shares/commands/lin
 import type { LinkConfig } from '../../../apps/server/src/content/shares/commands/link-config.command';
 import { shareConfig } from '../../../apps/server/src/content/shares/commands/share-config.command';
 import { sharesFeature } from '../../../apps/server/src/content/shares/shares.feature';
-import { rolloutsFeature } from '../../../apps/server/src/delivery/rollouts/rollouts.feature';
+import { rolloutsFeature } from '../../../apps/server/src/safety/rollouts/rollouts.feature';
 import type { CommandDefinition, CommandResult } from '../../../apps/server/src/storage/consensus/command';
 import type { AppliedEntry } from '../../../apps/server/src/storage/consensus/state-machine';
 import { formatOutcome, validated } from '../changes/change-request-machine';

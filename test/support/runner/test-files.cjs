@@ -39,7 +39,7 @@ const groups = {
   e2e: [['own-nodes', /^test\/e2e\//]],
   slow: [
     [null, /\/(guides|installed|model|released-data|secret-leaks)\.slow/],
-    ['deployment', /^test\/(alert-rules|compose|delivery|helm|image)\//],
+    ['deployment', /^test\/(alert-rules|compose|helm|image|packaging)\//],
     ['generated', /^test\/(model|properties)\/|\/schema-/],
     ['rollouts', /\/(change-dependencies|rollout-|value-)/],
     ['accounts', /\/(activity|cli-expiry|invalid-settings|retention|sso-)/],

@@ -5,9 +5,9 @@ import type { Envelope } from '../../../apps/server/src/storage/consensus/envelo
 import type { AppliedEntry } from '../../../apps/server/src/storage/consensus/state-machine';
 import { projects } from '../../../apps/server/src/access/projects/projects.table';
 import { roles } from '../../../apps/server/src/access/roles/roles.table';
-import type { Rollout } from '../../../apps/server/src/content/write-gate/tables/rollout.entity';
+import type { Rollout } from '../../../apps/server/src/content/pending-changes/rollout.entity';
 import { rolloutChanged } from '../../../apps/server/src/content/write-gate/rollout.events';
-import { candidates, rollouts } from '../../../apps/server/src/content/write-gate/tables/rollouts.table';
+import { candidates, rollouts } from '../../../apps/server/src/content/pending-changes/rollouts.table';
 import { refreshFamilies } from '../../../apps/server/src/access/users/refresh-families.table';
 import { users } from '../../../apps/server/src/access/users/users.table';
 

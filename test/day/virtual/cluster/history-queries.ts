@@ -2,9 +2,9 @@
 import { ChangesetItemEntity } from '../../../../apps/server/src/changes/changesets/tables/changeset-item.entity';
 import { ChangesetEntity } from '../../../../apps/server/src/changes/changesets/tables/changeset.entity';
 import { ConfigRevisionEntity } from '../../../../apps/server/src/content/configs/tables/config-revision.entity';
-import { RequestItemEntity } from '../../../../apps/server/src/content/write-gate/tables/request-item.entity';
-import { RolloutEventEntity } from '../../../../apps/server/src/content/write-gate/tables/rollout.entity';
-import { ClosedWindowEntity } from '../../../../apps/server/src/delivery/change-health/log/health.entity';
+import { RequestItemEntity } from '../../../../apps/server/src/content/pending-changes/request-item.entity';
+import { RolloutEventEntity } from '../../../../apps/server/src/content/pending-changes/rollout.entity';
+import { ClosedWindowEntity } from '../../../../apps/server/src/safety/change-health/log/health.entity';
 import { AuditRecordEntity } from '../../../../apps/server/src/storage/consensus/tables/audit-record.entity';
 import type { HistoryTables } from './history-tables';
 

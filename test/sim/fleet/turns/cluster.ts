@@ -1,24 +1,24 @@
 // The nodes as the instances of one app see them: a log with the server's rules for turns, behind a network.
 import type { TurnAsk, TurnReply, TurnResult } from '../../../../apps/cli/src/agent/turns/turn-messages';
-import type { Survey } from '../../../../apps/server/src/delivery/turns/rule/availability.rules';
-import type { AppWork } from '../../../../apps/server/src/delivery/turns/rule/gate.rules';
+import type { Survey } from '../../../../apps/server/src/safety/turns/rule/availability.rules';
+import type { AppWork } from '../../../../apps/server/src/safety/turns/rule/gate.rules';
 import {
   classifyChanges,
   decide,
   findChanges,
   needsDrain,
-} from '../../../../apps/server/src/delivery/turns/rule/grant.rules';
-import { HolderWatch } from '../../../../apps/server/src/delivery/turns/rule/holder-watch';
-import type { ListedInstance } from '../../../../apps/server/src/delivery/instances/connections.rules';
-import { recordGoodbye, recordResult } from '../../../../apps/server/src/delivery/turns/rule/result.rules';
-import { noTurns, withoutReleased } from '../../../../apps/server/src/delivery/turns/rule/turn.rules';
+} from '../../../../apps/server/src/safety/turns/rule/grant.rules';
+import { HolderWatch } from '../../../../apps/server/src/safety/turns/rule/holder-watch';
+import type { ListedInstance } from '../../../../apps/server/src/safety/instances/connections.rules';
+import { recordGoodbye, recordResult } from '../../../../apps/server/src/safety/turns/rule/result.rules';
+import { noTurns, withoutReleased } from '../../../../apps/server/src/safety/turns/rule/turn.rules';
 import type {
   AppTurns,
   Change,
   Client,
   ClientName,
   CurrentValues,
-} from '../../../../apps/server/src/delivery/turns/rule/turn.rules';
+} from '../../../../apps/server/src/safety/turns/rule/turn.rules';
 import type { Clock } from '../../../../libs/client/src/common/clock';
 import type { Random } from '../../random';
 import type { TurnScenario } from './scenario';

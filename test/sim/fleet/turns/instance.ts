@@ -1,8 +1,8 @@
 // One process with the agent's own logic for turns, and a service that takes its time to start.
 import type { NeededRestart } from '../../../../apps/cli/src/agent/turns/turn-messages';
 import { TurnTaker } from '../../../../apps/cli/src/agent/turns/turn-taker';
-import type { ObservedProcess, Role } from '../../../../apps/server/src/delivery/judging/process.rules';
-import type { ListedInstance } from '../../../../apps/server/src/delivery/instances/connections.rules';
+import type { ObservedProcess, Role } from '../../../../apps/server/src/safety/judging/process.rules';
+import type { ListedInstance } from '../../../../apps/server/src/safety/instances/connections.rules';
 import type { Clock } from '../../../../libs/client/src/common/clock';
 import type { Random } from '../../random';
 import { rolloutId } from './cluster';

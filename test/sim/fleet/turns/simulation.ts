@@ -1,11 +1,11 @@
 // Plays the changes of a scenario to an app that restarts in turns. A rollout uses the server's rule and default stages.
 import { defaultStages } from '../../../../apps/server/src/content/write-gate/stages.rules';
-import type { Role } from '../../../../apps/server/src/delivery/judging/process.rules';
-import { rolesOf } from '../../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
-import type { AppProgress, Progress } from '../../../../apps/server/src/delivery/rollouts/rule/progress.rules';
-import { cutStage } from '../../../../apps/server/src/delivery/rollouts/rule/stage-picks.rules';
-import { toStageTurns } from '../../../../apps/server/src/delivery/rollouts/rule/turns.rules';
-import { judge } from '../../../../apps/server/src/delivery/rollouts/rule/verdict.rules';
+import type { Role } from '../../../../apps/server/src/safety/judging/process.rules';
+import { rolesOf } from '../../../../apps/server/src/safety/rollouts/rule/cuts.rules';
+import type { AppProgress, Progress } from '../../../../apps/server/src/safety/rollouts/rule/progress.rules';
+import { cutStage } from '../../../../apps/server/src/safety/rollouts/rule/stage-picks.rules';
+import { toStageTurns } from '../../../../apps/server/src/safety/rollouts/rule/turns.rules';
+import { judge } from '../../../../apps/server/src/safety/rollouts/rule/verdict.rules';
 import type { Clock } from '../../../../libs/client/src/common/clock';
 import { EventQueue } from '../../event-queue';
 import { Random } from '../../random';

@@ -1,13 +1,13 @@
 import type {
   WatchedProcess,
   WindowReport,
-} from '../../../../apps/server/src/delivery/change-health/rule/evidence.rules';
-import { counterPeriods, watchMs } from '../../../../apps/server/src/delivery/change-health/rule/window.rules';
-import type { HealthWindow, NotedChange } from '../../../../apps/server/src/delivery/change-health/rule/window.rules';
+} from '../../../../apps/server/src/safety/change-health/rule/evidence.rules';
+import { counterPeriods, watchMs } from '../../../../apps/server/src/safety/change-health/rule/window.rules';
+import type { HealthWindow, NotedChange } from '../../../../apps/server/src/safety/change-health/rule/window.rules';
 import {
   placeLimitsOf,
   selectReporters,
-} from '../../../../apps/server/src/delivery/change-health/observation/places.rules';
+} from '../../../../apps/server/src/safety/change-health/observation/places.rules';
 import type { Fleet, Pod } from '../fleet';
 
 export const keys = ['config'];

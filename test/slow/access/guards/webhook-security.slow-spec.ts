@@ -1,6 +1,6 @@
 import { gunzipSync } from 'node:zlib';
 import { ConsensusService } from '../../../../apps/server/src/storage/consensus/consensus.service';
-import { webhooks } from '../../../../apps/server/src/delivery/webhooks/webhooks.table';
+import { webhooks } from '../../../../apps/server/src/webhooks/webhooks.table';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { expectProblem } from '../../../support/http/problem';
 import { ChangeRequests } from '../../../support/changes/change-requests';

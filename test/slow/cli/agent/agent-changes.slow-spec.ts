@@ -18,7 +18,7 @@ import { killProcessesIn, Supervisor } from '../../../support/cli/supervision';
 import { WatchFixture } from '../../../support/delivery/watch-fixture';
 import { eventually } from '../../../support/common/eventually';
 import { freePort } from '../../../support/common/free-port';
-import type { InstancesDto } from '../../../../apps/server/src/delivery/instances/instances.dto';
+import type { InstancesDto } from '../../../../apps/server/src/safety/instances/instances.dto';
 
 let fixture: WatchFixture;
 let shell: CommandLine;

@@ -8,7 +8,7 @@ import { aCertificateAuthority } from '../../../../libs/raft-node/test/test-cert
 import { ChangeRequests } from '../../../support/changes/change-requests';
 import { CommandLine, like } from '../../../support/cli/command-line';
 import { eventually } from '../../../support/common/eventually';
-import { Rollouts } from '../../../support/delivery/rollouts';
+import { Rollouts } from '../../../support/safety/rollouts';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { describeUnless, withoutProc } from '../../../support/runner/skip-reasons';
 import { killProcessesIn, Supervisor } from '../../../support/cli/supervision';

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { InstancesDto } from '../../../../apps/server/src/delivery/instances/instances.dto';
+import type { InstancesDto } from '../../../../apps/server/src/safety/instances/instances.dto';
 import { CommandLine } from '../../../support/cli/command-line';
 import { killProcessesIn, processesIn, Supervisor } from '../../../support/cli/supervision';
 import { eventually } from '../../../support/common/eventually';

@@ -1,5 +1,5 @@
-import type { Load } from '../../../../apps/server/src/delivery/instances/loads.rules';
-import { ProcessRegistry } from '../../../../apps/server/src/delivery/instances/process-registry';
+import type { Load } from '../../../../apps/server/src/safety/instances/loads.rules';
+import { ProcessRegistry } from '../../../../apps/server/src/safety/instances/process-registry';
 import { CommandLine } from '../../../support/cli/command-line';
 import { killProcessesIn, Supervisor } from '../../../support/cli/supervision';
 import { eventually } from '../../../support/common/eventually';

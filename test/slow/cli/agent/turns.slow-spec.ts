@@ -1,4 +1,4 @@
-import type { InstancesDto } from '../../../../apps/server/src/delivery/instances/instances.dto';
+import type { InstancesDto } from '../../../../apps/server/src/safety/instances/instances.dto';
 import { RestartingApp } from '../../../support/cli/restarting-app';
 import { eventually } from '../../../support/common/eventually';
 import { WatchFixture } from '../../../support/delivery/watch-fixture';

@@ -5,7 +5,7 @@ import { replace, ValueChanges } from '../../../support/changes/value-changes';
 import { CommandLine, waitForExit, like } from '../../../support/cli/command-line';
 import { eventually } from '../../../support/common/eventually';
 import { freePort } from '../../../support/common/free-port';
-import { Rollouts } from '../../../support/delivery/rollouts';
+import { Rollouts } from '../../../support/safety/rollouts';
 import { describeUnless, withoutTools } from '../../../support/runner/skip-reasons';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { TestProject, World } from '../../../support/node/world';

@@ -1,7 +1,7 @@
 import { type CommandOutput, CommandLine, like } from '../../../support/cli/command-line';
 import { eventually } from '../../../support/common/eventually';
 import { runWorkflowJob } from '../../../support/cli/gitops-workflow';
-import { Rollouts } from '../../../support/delivery/rollouts';
+import { Rollouts } from '../../../support/safety/rollouts';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { TestProject, World } from '../../../support/node/world';
 

@@ -1,6 +1,6 @@
 // Commands that would do less, or more, than they are asked to.
 import { CommandLine, like } from '../../../support/cli/command-line';
-import { Rollouts } from '../../../support/delivery/rollouts';
+import { Rollouts } from '../../../support/safety/rollouts';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { unique } from '../../../support/node/world';
 import type { TestProject, World } from '../../../support/node/world';

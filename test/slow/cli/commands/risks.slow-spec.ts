@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { codesPrintedIn, MistakeScene } from '../../../support/changes/mistakes';
 import { CommandLine, like } from '../../../support/cli/command-line';
-import { longStages } from '../../../support/delivery/rollouts';
+import { longStages } from '../../../support/safety/rollouts';
 import type { TestProject, World } from '../../../support/node/world';
 import { sharedWorld } from '../../../support/runner/shared-node';
 

@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CommandOutput, CommandLine, like, waitForExit } from '../../../support/cli/command-line';
 import { eventually } from '../../../support/common/eventually';
-import { longStages, Rollouts } from '../../../support/delivery/rollouts';
+import { longStages, Rollouts } from '../../../support/safety/rollouts';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { TestProject, TestSchema, World } from '../../../support/node/world';
 

@@ -8,7 +8,7 @@ import {
   mistakes,
 } from '../../../support/changes/mistakes';
 import { CommandLine } from '../../../support/cli/command-line';
-import { longStages } from '../../../support/delivery/rollouts';
+import { longStages } from '../../../support/safety/rollouts';
 import { unique } from '../../../support/node/world';
 import type { Method, TestSchema, World } from '../../../support/node/world';
 import { sharedWorld } from '../../../support/runner/shared-node';

@@ -2,7 +2,7 @@ import type { Browser } from 'playwright-core';
 import { sampleUnlessNightly } from '../../../support/runner/cases';
 import { ConsoleUser, field } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
-import { Rollouts } from '../../../support/delivery/rollouts';
+import { Rollouts } from '../../../support/safety/rollouts';
 import { unique } from '../../../support/node/world';
 import type { TestProject, World } from '../../../support/node/world';
 

@@ -1,8 +1,8 @@
 import type { Browser } from 'playwright-core';
 import { ConsoleUser, field } from '../../../support/console/console-page';
 import { describeConsole, setUpBrowser } from '../../../support/console/console-suite';
-import { HealthReporter } from '../../../support/delivery/health-reporter';
-import { longStages, Rollouts } from '../../../support/delivery/rollouts';
+import { HealthReporter } from '../../../support/safety/health-reporter';
+import { longStages, Rollouts } from '../../../support/safety/rollouts';
 import type { TestProject, World } from '../../../support/node/world';
 
 const key = 'checkout';

@@ -1,7 +1,7 @@
 import type { Browser } from 'playwright-core';
 import { ConsoleUser, field } from '../../../support/console/console-page';
 import { describeConsole, setUpBrowser } from '../../../support/console/console-suite';
-import { longStages, Rollouts } from '../../../support/delivery/rollouts';
+import { longStages, Rollouts } from '../../../support/safety/rollouts';
 import type { Session } from '../../../support/node/remote-world';
 import type { TestProject, World } from '../../../support/node/world';
 

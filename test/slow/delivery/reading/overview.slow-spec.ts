@@ -1,7 +1,7 @@
 import type { OverviewDto } from '../../../../apps/server/src/views/overview/overview.dto';
 import { ChangeRequests } from '../../../support/changes/change-requests';
 import { eventually } from '../../../support/common/eventually';
-import { longStages, Rollouts } from '../../../support/delivery/rollouts';
+import { longStages, Rollouts } from '../../../support/safety/rollouts';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { TestProject, TestSchema, World } from '../../../support/node/world';
 

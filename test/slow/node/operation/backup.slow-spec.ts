@@ -5,7 +5,7 @@ import type { Response } from 'supertest';
 import { newestClusterVersion } from '../../../../apps/server/src/common/release';
 import { SETTINGS } from '../../../../apps/server/src/common/settings/settings';
 import type { Settings } from '../../../../apps/server/src/common/settings/settings';
-import { InstancesService } from '../../../../apps/server/src/delivery/instances/instances.service';
+import { InstancesService } from '../../../../apps/server/src/safety/instances/instances.service';
 import { ConsensusService } from '../../../../apps/server/src/storage/consensus/consensus.service';
 import { aConfigWithEveryNotation } from '../../../support/content/every-notation';
 import { EventStream } from '../../../support/delivery/event-stream';

@@ -7,7 +7,7 @@ import type { LimitScene, Project } from './limit-scene';
 import { get, post, times } from './limit-scene';
 import { openStream } from './watch-stream';
 
-const delivery = 'apps/server/src/delivery';
+const safety = 'apps/server/src/safety';
 const concurrentConnects = 100;
 const maxStreamsPerProject = 9_000;
 
@@ -84,12 +84,12 @@ async function exceedTurns(scene: LimitScene, limit: number): Promise<void> {
 }
 
 export const instanceCases: LimitCases = {
-  'Reporting instances per app in a rollout': testedIn(`${delivery}/rollouts/rule/cuts.rules.spec.ts`),
-  'Apps that the halting rule covers': testedIn(`${delivery}/rollouts/rule/cuts.rules.spec.ts`),
-  'Evidence of an attempt': testedIn(`${delivery}/rollouts/evidence/recording.rules.spec.ts`),
+  'Reporting instances per app in a rollout': testedIn(`${safety}/rollouts/rule/cuts.rules.spec.ts`),
+  'Apps that the halting rule covers': testedIn(`${safety}/rollouts/rule/cuts.rules.spec.ts`),
+  'Evidence of an attempt': testedIn(`${safety}/rollouts/evidence/recording.rules.spec.ts`),
   'Turns per project': long(exceedTurns),
-  'Duration of a turn': testedIn(`${delivery}/turns/rule/turn.rules.spec.ts`),
-  'Apps per project in health after a change': testedIn(`${delivery}/change-health/rule/change-watch.rules.spec.ts`),
+  'Duration of a turn': testedIn(`${safety}/turns/rule/turn.rules.spec.ts`),
+  'Apps per project in health after a change': testedIn(`${safety}/change-health/rule/change-watch.rules.spec.ts`),
   'Listed instances per project and node': long(async (scene, limit) => {
     // Instances that only report expire, so most have a stream.
     await connectInstances(scene, maxStreamsPerProject);

@@ -20,7 +20,7 @@ import type { Context } from '../shared/command';
 import { type Finding } from '../shared/risky-changes';
 import { abortCommand, exitCodes } from '../../terminal/command-error';
 import { loadProjectLabels, loadQualifiedNames } from '../projects/project-labels';
-import { requireOneRollout } from '../change-requests/stages/start-rollout';
+import { requireOneRollout } from '../rollouts/start-rollout';
 import { openSplitRequests } from './split-requests';
 import { findRestoredTemporaryValues, previewWrite } from '../change-requests/write-preview';
 

@@ -5,7 +5,7 @@ import { describeItems, shortId } from '../change-requests/change-request';
 import type { ChangeRequestDetails } from '../change-requests/change-request';
 import { createChangeRequest, describeOpened } from '../change-requests/open-request';
 import type { RequestDraft } from '../change-requests/open-request';
-import { describeRolloutStep } from '../change-requests/stages/staged-request';
+import { describeRolloutStep } from '../rollouts/staged-request';
 import { loadQualifiedNames } from '../projects/project-labels';
 import type { Context } from '../shared/command';
 import { hangingIndent } from '../../terminal/terminal-text';

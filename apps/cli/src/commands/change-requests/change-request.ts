@@ -17,7 +17,7 @@ import { qualifiedName } from '../../api/find-project';
 import type { Project } from '../../api/find-project';
 import { describeMissingChanges } from '../shared/removed-content';
 import { describeProjectApprovals } from './approval-progress';
-import { describeRolloutStep, describeStaging } from './stages/staged-request';
+import { describeRolloutStep, describeStaging } from '../rollouts/staged-request';
 import { loadUserNames } from '../shared/user-names';
 import { formatTime } from '../../terminal/time-arguments';
 import { fetchSecretReaders } from '../secrets/secret-readers';

@@ -10,7 +10,7 @@ import { abortCommand } from '../../terminal/command-error';
 import { loadProjectLabels } from '../projects/project-labels';
 import { formatRequiredApprovals } from './approval-progress';
 import { warnAboutMissingApprovers } from './approvers';
-import { rollOut, toRolloutFields } from './stages/start-rollout';
+import { rollOut, toRolloutFields } from '../rollouts/start-rollout';
 import { findSchedules, reportSchedules, warnAboutAffectedRequests } from './affected-requests';
 import { opensChangeRequest, parseSchedule } from './change-options';
 import type { ChangeOptions } from './change-options';

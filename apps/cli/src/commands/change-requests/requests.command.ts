@@ -5,7 +5,7 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import { asSubcommand, defineCommand, withContext } from '../shared/command';
 import type { Project } from '../../api/find-project';
 import { findProject } from '../../api/find-project';
-import { formatStages } from './stages/stages';
+import { formatStages } from '../rollouts/stages';
 import { loadUserNames } from '../shared/user-names';
 import { commentCommand, commentsPath, deleteCommentCommand, describeComments } from './comment.commands';
 import type { Comment } from './comment.commands';

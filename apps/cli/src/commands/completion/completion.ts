@@ -7,8 +7,8 @@ import { withExamples } from '../../terminal/examples';
 import { escapeControls } from '../../terminal/terminal-text';
 import { listPending } from '../change-requests/find-request';
 import { shortId } from '../change-requests/change-request';
-import type { RolloutSummary } from '../change-requests/stages/rollout';
-import { rolloutId } from '../change-requests/stages/rollout';
+import type { RolloutSummary } from '../rollouts/rollout';
+import { rolloutId } from '../rollouts/rollout';
 
 /** The fields of any listed resource that can be offered as a completion. */
 interface Candidate {

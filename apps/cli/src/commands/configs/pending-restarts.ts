@@ -1,7 +1,7 @@
 import { describePendingRestarts, formatApp } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
-import { listNames } from '../change-requests/stages/rollout';
+import { listNames } from '../rollouts/rollout';
 
 /**
  * The running processes of a project's services. `lost` means that one disconnected without shutting down, and

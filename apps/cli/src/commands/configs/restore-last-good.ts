@@ -4,7 +4,7 @@ import { escapeControls } from '../../terminal/terminal-text';
 import { applyProposal } from '../activity/proposal';
 import type { Proposal } from '../activity/proposal';
 import type { ChangeOptions } from '../change-requests/change-options';
-import { listNames } from '../change-requests/stages/rollout';
+import { listNames } from '../rollouts/rollout';
 import type { Context } from '../shared/command';
 import { requireNoneSkipped } from '../shared/linked-configs';
 import { adviseOnCopy, adviseOnSecret } from './last-good-advice';

@@ -10,7 +10,7 @@ import {
   listActiveRollouts,
   offerToHalt,
   requireNoneActive,
-} from '../change-requests/stages/active-rollouts';
+} from '../rollouts/active-rollouts';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import type { ChangesetItem } from '../change-requests/open-request';

@@ -31,7 +31,7 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import type { Project } from '../../api/find-project';
 import { patchForSet } from './config-patch';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
-import { createCandidateRisk, listActiveRollouts, requireNoneActive } from '../change-requests/stages/active-rollouts';
+import { createCandidateRisk, listActiveRollouts, requireNoneActive } from '../rollouts/active-rollouts';
 import { requireSecret } from '../shared/missing-secrets';
 import { type Advice, withAdvice, yesOption } from '../shared/risky-changes';
 import { hasUnresolvedReferences, warnAboutExposedValues } from '../secrets/reference-changes';

@@ -6,7 +6,7 @@ import type { Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
 import { formatProject } from '../activity/show-activity.command';
-import { retryDuringOutage } from '../change-requests/stages/follow-rollout';
+import { retryDuringOutage } from '../rollouts/follow-rollout';
 import { type Context, parseDurationMs } from '../shared/command';
 import { listRevisions, type Revision } from '../shared/revisions';
 import { findWaysBack } from './last-good-advice';

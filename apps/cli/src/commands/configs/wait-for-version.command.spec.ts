@@ -1,5 +1,5 @@
 import type { ApiSchemas } from '../../api/api-schemas';
-import type { Rollout } from '../change-requests/stages/rollout';
+import type { Rollout } from '../rollouts/rollout';
 import { describeArrival, describeFailures, listBlockers, requireNoFailure } from './wait-for-version.command';
 import { describeRestarts, type Instances } from './pending-restarts';
 import { isStopped, selectRestarts, trackProgress } from './restart-turns';

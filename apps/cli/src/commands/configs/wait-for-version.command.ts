@@ -23,8 +23,8 @@ import type { Project } from '../../api/find-project';
 import { requireKey } from '../../api/config-path';
 import { listRevisions, type Revision } from '../shared/revisions';
 import { configUrlPath, requireConfig } from '../shared/stored-config';
-import { retryDuringOutage } from '../change-requests/stages/follow-rollout';
-import { rolloutId, type Rollout, type RolloutSummary, listNames } from '../change-requests/stages/rollout';
+import { retryDuringOutage } from '../rollouts/follow-rollout';
+import { rolloutId, type Rollout, type RolloutSummary, listNames } from '../rollouts/rollout';
 
 interface Options {
   readonly version?: number;

@@ -13,8 +13,8 @@ import {
   applyOrOpenRequest,
   createChangeRequest,
 } from '../change-requests/open-request';
-import { publishInPhases, requirePossible, toPhases } from '../change-requests/stages/phases';
-import { requireOneRollout } from '../change-requests/stages/start-rollout';
+import { publishInPhases, requirePossible, toPhases } from '../rollouts/phases';
+import { requireOneRollout } from '../rollouts/start-rollout';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import { defineCommand, withContext } from '../shared/command';
 import type { Context } from '../shared/command';

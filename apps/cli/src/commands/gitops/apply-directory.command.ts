@@ -17,7 +17,7 @@ import {
   createChangeRequest,
 } from '../change-requests/open-request';
 import { shortId, showItems } from '../change-requests/change-request';
-import { type PlannedChange, publishInPhases, requirePossible, toPhases } from '../change-requests/stages/phases';
+import { type PlannedChange, publishInPhases, requirePossible, toPhases } from '../rollouts/phases';
 import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import type { CreatedSchema } from '../configs/inferred-schema';

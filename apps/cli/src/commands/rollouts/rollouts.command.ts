@@ -13,20 +13,14 @@ import type { Examples } from '../../terminal/examples';
 import type { Project } from '../../api/find-project';
 import { findProject, qualifiedName } from '../../api/find-project';
 import { loadUserNames } from '../shared/user-names';
-import {
-  awaitChangeRequest,
-  describeFollowHint,
-  followRollout,
-  hasStarted,
-  withExitNotice,
-} from '../change-requests/stages/follow-rollout';
-import { findLinkedRollout, listWithShared } from '../change-requests/stages/linked-rollouts';
-import type { Rollout } from '../change-requests/stages/rollout';
-import { describeEnd, describeRollout, rolloutId } from '../change-requests/stages/rollout';
-import type { RolloutOptions } from '../change-requests/stages/rollout-options';
-import { detachOption, unstagedOption } from '../change-requests/stages/rollout-options';
-import { warnAboutRollout } from '../change-requests/stages/rollout-warnings';
-import { reportStarted, showDiff, startRollout } from '../change-requests/stages/start-rollout';
+import { awaitChangeRequest, describeFollowHint, followRollout, hasStarted, withExitNotice } from './follow-rollout';
+import { findLinkedRollout, listWithShared } from './linked-rollouts';
+import type { Rollout } from './rollout';
+import { describeEnd, describeRollout, rolloutId } from './rollout';
+import type { RolloutOptions } from './rollout-options';
+import { detachOption, unstagedOption } from './rollout-options';
+import { warnAboutRollout } from './rollout-warnings';
+import { reportStarted, showDiff, startRollout } from './start-rollout';
 
 interface ControlOptions {
   readonly note?: string;

@@ -30,11 +30,11 @@ import {
 import { findProject } from '../../api/find-project';
 import type { Project } from '../../api/find-project';
 import { findByPattern } from '../../api/project-pattern';
-import { addStagesOption, checkOption } from '../change-requests/stages/rollout-options';
-import { formatCheck, formatStages } from '../change-requests/stages/stages';
-import type { Check, Stage } from '../change-requests/stages/stages';
-import { fetchSafeguards } from '../change-requests/stages/start-rollout';
-import type { Safeguards } from '../change-requests/stages/start-rollout';
+import { addStagesOption, checkOption } from './rollout-options';
+import { formatCheck, formatStages } from './stages';
+import type { Check, Stage } from './stages';
+import { fetchSafeguards } from './start-rollout';
+import type { Safeguards } from './start-rollout';
 
 interface Changes {
   /** `true` selects the default stages, and `false` makes stages optional. */

@@ -4,8 +4,8 @@ import { aMachineWithMembers } from '../../../../../test/support/access/members'
 import { RequestFingerprinter } from '../../common/http/request-fingerprint';
 import type { ConsensusNode } from '../../storage/consensus/consensus-node';
 import type { NodeDatabase } from '../../storage/database/node-database';
-import { createWebhook } from '../../delivery/webhooks/commands/create-webhook.command';
-import { webhooksFeature } from '../../delivery/webhooks/webhooks.feature';
+import { createWebhook } from '../../webhooks/commands/create-webhook.command';
+import { webhooksFeature } from '../../webhooks/webhooks.feature';
 import type { AccessTokenSecrets } from './access-token-secrets';
 import { LegacyFingerprintMigration } from './legacy-fingerprint-migration';
 

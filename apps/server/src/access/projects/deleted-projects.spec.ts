@@ -16,7 +16,7 @@ import { roles } from '../roles/roles.table';
 import { createToken } from '../tokens/commands/create-token.command';
 import { createFirstAdmin } from '../users/commands/create-first-admin.command';
 import { createUser } from '../users/commands/create-user.command';
-import { createWebhook } from '../../delivery/webhooks/commands/create-webhook.command';
+import { createWebhook } from '../../webhooks/commands/create-webhook.command';
 import { createProject } from './commands/create-project.command';
 import { hardDeleteProject } from './commands/hard-delete-project.command';
 import { deleteProject } from './commands/delete-project.command';

@@ -1,6 +1,6 @@
 import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/access/members';
 import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
-import { writeGateFeature } from '../../content/write-gate/write-gate.feature';
+import { pendingChangesFeature } from '../../content/pending-changes/pending-changes.feature';
 import { changesetsFeature } from '../../changes/changeset-api/changesets.feature';
 import { applyChangeset } from '../../changes/changesets/commands/apply-changeset.command';
 import { createConfig } from '../../content/configs/commands/create-config.command';
@@ -43,7 +43,7 @@ const change = (projectId: string) => ({
 function aMachine(): MachineWithLog {
   const features = [
     tokensFeature,
-    writeGateFeature,
+    pendingChangesFeature,
     schemasFeature,
     configsFeature,
     changesetsFeature,

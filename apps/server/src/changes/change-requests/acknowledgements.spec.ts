@@ -3,7 +3,7 @@ import { root } from '../../../../../test/support/content/config-machine';
 import { grantRole } from '../../access/roles/commands/grant-role.command';
 import { revokeRole } from '../../access/roles/commands/revoke-role.command';
 import { newestClusterVersion } from '../../common/release';
-import { changeRequests } from '../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../content/pending-changes/change-request.table';
 import type { ApplyChangeset } from '../changesets/changeset-payload';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import { isUnreviewableEmergency } from './protection/approvers';

@@ -28,7 +28,7 @@ import { setProtection, setProtectionV2 } from './commands/set-protection.comman
 import { stopChangeRequest } from './commands/stop-change-request.command';
 import { withdrawChangeRequest } from './commands/withdraw-change-request.command';
 import { commentRemovals, comments } from './comments/comments.table';
-import { changeRequests } from '../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../content/pending-changes/change-request.table';
 
 export const changeRequestsFeature: Feature = {
   tables: [changeRequestItems, comments, commentRemovals],

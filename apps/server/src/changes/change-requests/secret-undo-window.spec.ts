@@ -5,7 +5,7 @@ import { reencryptAllSecrets } from '../../content/secret-values/commands/reencr
 import { putSecretV3 } from '../../content/secrets/commands/put-secret.command';
 import { undoSecretV3 } from '../../content/secrets/commands/undo-secret.command';
 import { hourMs } from '../../content/write-gate/write-policy.rules';
-import { changeRequests } from '../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../content/pending-changes/change-request.table';
 import { setProtectionV2 } from './commands/set-protection.command';
 
 const projectId = 'p1';

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { jsonText, JsonText } from '@config-guardian/values';
-import { temporaryChanges } from '../../content/write-gate/tables/change-request.table';
+import { temporaryChanges } from '../../content/pending-changes/change-request.table';
 import { hasSchedules } from '../../content/write-gate/emergency-writes.rules';
 import { temporaryValuesOf } from '../../content/write-gate/temporary-values.rules';
 import type { RequestContext } from '../../common/http/request-context';

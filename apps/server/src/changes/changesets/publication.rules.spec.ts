@@ -5,7 +5,7 @@ import {
   changeRequests,
   closedChangeRequests,
   temporaryChanges,
-} from '../../content/write-gate/tables/change-request.table';
+} from '../../content/pending-changes/change-request.table';
 import type { ChangeRequestInput } from '../change-requests/rules/write-change-request.rules';
 import { grantRole } from '../../access/roles/commands/grant-role.command';
 import { revokeRole } from '../../access/roles/commands/revoke-role.command';

@@ -6,7 +6,7 @@
 // Messages are stored in the replicated state, so their wording is frozen.
 import { createHash } from 'node:crypto';
 import { optionsOf, optionsToHash, type RequestOptions } from '../../content/write-gate/change-intent.rules';
-import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../content/pending-changes/change-request.entity';
 import {
   approvalShortfallOf,
   closeChangeRequest,
@@ -18,7 +18,7 @@ import {
   requireChangeRequest,
   setTimer,
 } from '../../content/write-gate/change-request.rules';
-import { changeRequests, temporaryChanges } from '../../content/write-gate/tables/change-request.table';
+import { changeRequests, temporaryChanges } from '../../content/pending-changes/change-request.table';
 import { recordEmergency } from '../../content/write-gate/enforce-protection.rules';
 import type { AuthorizedContext } from '../../content/write-gate/enforce-protection.rules';
 import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules';

@@ -5,7 +5,7 @@ import { protectionOf } from '../../access/projects/protection.rules';
 import { copyRoles } from '../../access/roles/copy-roles.rules';
 import { safeguardsOf } from '../../content/write-gate/safeguards.rules';
 import type { Safeguards } from '../../content/write-gate/safeguards.rules';
-import { safeguards } from '../../content/write-gate/tables/rollouts.table';
+import { safeguards } from '../../content/pending-changes/rollouts.table';
 import type { ApplyContext, AuditNote, Permission, PermissionRule } from '../../storage/consensus/command';
 import { stampCreation } from '../../storage/consensus/stamp';
 import type { WritableState } from '../../storage/consensus/state/transaction';

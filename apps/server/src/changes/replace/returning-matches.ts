@@ -12,7 +12,7 @@ import {
 } from '@config-guardian/values';
 import type { PatchStep } from '@config-guardian/values';
 import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
-import { changeRequests, temporaryValues } from '../../content/write-gate/tables/change-request.table';
+import { changeRequests, temporaryValues } from '../../content/pending-changes/change-request.table';
 import { contentJobs } from '../changesets/content-jobs';
 import { isTextGuard } from '../changesets/patches/patch-content';
 import type { RequestContext } from '../../common/http/request-context';

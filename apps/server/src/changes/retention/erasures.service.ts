@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { isUnreviewableEmergency } from '../change-requests/protection/approvers';
-import { temporaryValues } from '../../content/write-gate/tables/change-request.table';
+import { temporaryValues } from '../../content/pending-changes/change-request.table';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { configs } from '../../content/configs/tables/configs.table';

@@ -1,13 +1,13 @@
 // The content of an old version is "pruned" by a retention policy or "erased" by an admin, unless something depends on
 // it. `state.withDeleted` also reads the rows of deleted projects, which count because they can be restored.
 import type { ConfigName } from '../../common/config-name';
-import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../content/pending-changes/change-request.entity';
 import {
   changeRequestProjects,
   changeRequests,
   temporaryValues,
   undoableChanges,
-} from '../../content/write-gate/tables/change-request.table';
+} from '../../content/pending-changes/change-request.table';
 import { lastVersionOf } from '../changesets/changeset.rules';
 import { configBases, configs, removedVersions } from '../../content/configs/tables/configs.table';
 import type { VersionRange } from '../../content/configs/removed-versions.rules';

@@ -2,8 +2,8 @@
 // `dependenciesInState`: promotions that can still be undone, and active change requests.
 import type { EntityManager } from 'typeorm';
 import type { ConfigName } from '../../common/config-name';
-import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
-import { temporaryChanges } from '../../content/write-gate/tables/change-request.table';
+import type { ChangeRequestEntity } from '../../content/pending-changes/change-request.entity';
+import { temporaryChanges } from '../../content/pending-changes/change-request.table';
 import type { StateView } from '../../storage/consensus/state/state';
 import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
 import {

@@ -9,13 +9,9 @@
 import type { BaseContents, ConfigState, LeftAlone } from '@config-guardian/values';
 import { Injectable } from '@nestjs/common';
 import { jsonText } from '@config-guardian/values';
-import {
-  changeRequests,
-  temporaryChanges,
-  temporaryValues,
-} from '../../content/write-gate/tables/change-request.table';
-import { TakeoverEntity } from '../../content/write-gate/tables/temporary-values.entity';
-import type { TemporaryValuesEntity } from '../../content/write-gate/tables/temporary-values.entity';
+import { changeRequests, temporaryChanges, temporaryValues } from '../../content/pending-changes/change-request.table';
+import { TakeoverEntity } from '../../content/pending-changes/temporary-values.entity';
+import type { TemporaryValuesEntity } from '../../content/pending-changes/temporary-values.entity';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';

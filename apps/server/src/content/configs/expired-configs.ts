@@ -7,8 +7,8 @@ import {
   parseInverse,
   serializeOrNull,
 } from '@config-guardian/values';
-import { temporaryValues } from '../write-gate/tables/change-request.table';
-import type { TemporaryValuesEntity } from '../write-gate/tables/temporary-values.entity';
+import { temporaryValues } from '../pending-changes/change-request.table';
+import type { TemporaryValuesEntity } from '../pending-changes/temporary-values.entity';
 import { inExpiryOrder } from '../write-gate/temporary-values.rules';
 import type { StateView } from '../../storage/consensus/state/state';
 import { environments } from '../../access/projects/projects.table';

@@ -7,7 +7,7 @@ import {
   consensusOf,
 } from '../../../../../test/support/content/config-machine';
 import { stopJobThreads } from '../../common/threads/jobs';
-import { temporaryValues } from '../write-gate/tables/change-request.table';
+import { temporaryValues } from '../pending-changes/change-request.table';
 import { parseSettings } from '../../common/settings/settings';
 import { WorkerPool } from '../../common/threads/worker-pool';
 import type { ConsensusService } from '../../storage/consensus/consensus.service';

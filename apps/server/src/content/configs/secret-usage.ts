@@ -1,7 +1,7 @@
 import { reject } from '../../common/problems/rejected';
 import type { StateView } from '../../storage/consensus/state/state';
-import type { CandidateEntity } from '../write-gate/tables/rollout.entity';
-import { candidates } from '../write-gate/tables/rollouts.table';
+import type { CandidateEntity } from '../pending-changes/rollout.entity';
+import { candidates } from '../pending-changes/rollouts.table';
 import { closureOf } from '../schemas/schema.rules';
 import { usesSecret } from '../secret-values/secret.rules';
 import type { ConfigEntity } from './tables/config.entity';

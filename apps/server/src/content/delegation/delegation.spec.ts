@@ -17,7 +17,7 @@ import { rollbackConfig } from '../configs/commands/rollback-config.command';
 import { updateConfig } from '../configs/commands/update-config.command';
 import { createSchema } from '../schemas/commands/create-schema.command';
 import { schemas } from '../schemas/schemas.table';
-import { changeRequests } from '../write-gate/tables/change-request.table';
+import { changeRequests } from '../pending-changes/change-request.table';
 import { setDelegation } from './commands/set-delegation.command';
 
 const projectId = 'production';

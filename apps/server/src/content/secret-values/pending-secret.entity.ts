@@ -1,6 +1,6 @@
 import { Entity, PrimaryColumn, ForeignKey, Column } from 'typeorm';
 import { deferredKey, safeInteger } from '../../storage/database/columns';
-import { ChangeRequestEntity } from '../write-gate/tables/change-request.entity';
+import { ChangeRequestEntity } from '../pending-changes/change-request.entity';
 
 @Entity({ name: 'pending_secrets', comment: 'The encrypted values that change requests propose for secrets.' })
 export class PendingSecretEntity {

@@ -2,7 +2,7 @@ import type { ReferenceDefinition } from '../../storage/consensus/state/table-de
 import { defineTable, stamps, deletedWith } from '../../storage/consensus/state/table-definition';
 import type { ProjectEntity } from '../../access/projects/project.entity';
 import { deletedWithProject, projects } from '../../access/projects/projects.table';
-import { changeRequests } from '../write-gate/tables/change-request.table';
+import { changeRequests } from '../pending-changes/change-request.table';
 import { KeptSecretEntity } from './kept-secret.entity';
 import { PendingSecretEntity } from './pending-secret.entity';
 import { SecretEntity } from './secret.entity';

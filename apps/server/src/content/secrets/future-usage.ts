@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { changeRequestsOf } from '../write-gate/change-request.rules';
-import type { RequestItemEntity } from '../write-gate/tables/request-item.entity';
+import type { RequestItemEntity } from '../pending-changes/request-item.entity';
 import type { Deadline } from '../../common/deadline';
 import { reject } from '../../common/problems/rejected';
 import { ConfigVersions } from '../configs/history/config-versions';

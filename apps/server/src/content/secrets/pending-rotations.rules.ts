@@ -2,8 +2,8 @@ import type { StateView } from '../../storage/consensus/state/state';
 import type { SecretEntity } from '../secret-values/secret.entity';
 import { pendingSecrets } from '../secret-values/secrets.table';
 import { isActive } from '../write-gate/rollout.rules';
-import { changeRequests } from '../write-gate/tables/change-request.table';
-import { rollouts } from '../write-gate/tables/rollouts.table';
+import { changeRequests } from '../pending-changes/change-request.table';
+import { rollouts } from '../pending-changes/rollouts.table';
 import { rotationOf } from './secret-protection.rules';
 
 export const pendingRotationStates = ['waiting', 'running', 'halted'] as const;

@@ -15,7 +15,7 @@ import { keptSecrets, secrets } from '../secret-values/secrets.table';
 import type { Emergency } from '../write-gate/change-intent.rules';
 import { recordEmergency } from '../write-gate/enforce-protection.rules';
 import { safeguardsOf, allowsStages, stagesRequiredError } from '../write-gate/safeguards.rules';
-import type { ChangeRequestEntity } from '../write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../pending-changes/change-request.entity';
 import { hourMs, findEmergencyRejection } from '../write-gate/write-policy.rules';
 
 /** The `rotation` column of a change request. The new value is in `pendingSecrets`. */

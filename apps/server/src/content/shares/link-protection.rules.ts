@@ -8,7 +8,7 @@ import type { StateView } from '../../storage/consensus/state/state';
 import { allCopiesFrom, copiesIn, describeProject } from '../configs/copies/copy.rules';
 import type { ConfigShareEntity } from '../configs/tables/config-share.entity';
 import { allowsStages } from '../write-gate/safeguards.rules';
-import { safeguards } from '../write-gate/tables/rollouts.table';
+import { safeguards } from '../pending-changes/rollouts.table';
 
 function findProtectionGap(source: ProtectionEntity | undefined, consumer: ProtectionEntity): string | undefined {
   if (!source) return 'it requires no approval';

@@ -2,11 +2,11 @@ import { noPrecondition } from '../../../../../test/support/content/config-machi
 import { consumer, key, owner, ShareMachine } from '../../../../../test/support/content/share-machine';
 import { removeProtection } from '../../changes/change-requests/commands/remove-protection.command';
 import type { SetProtectionV2 } from '../../changes/change-requests/commands/set-protection.command';
-import { setSafeguardsV2 } from '../../delivery/rollouts/commands/set-safeguards.command';
+import { setSafeguardsV2 } from '../../safety/rollouts/commands/set-safeguards.command';
 import { createConfig } from '../configs/commands/create-config.command';
 import { updateConfig } from '../configs/commands/update-config.command';
 import type { Safeguards } from '../write-gate/safeguards.rules';
-import { changeRequests } from '../write-gate/tables/change-request.table';
+import { changeRequests } from '../pending-changes/change-request.table';
 import { unlinkConfig } from './commands/unlink-config.command';
 import { unshareConfig } from './commands/unshare-config.command';
 

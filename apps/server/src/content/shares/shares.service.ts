@@ -31,7 +31,7 @@ import type { LinkDto, ShareDto, ShareMetadataDto, SharesQuery } from './shares.
 
 const itemsOfKeySql = 'SELECT index FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3';
 
-/** Lists and creates shares and links. Their deletions are in `node/deletions/`, because they ask for instances. */
+/** Lists and creates shares and links. Their deletions are in `lifecycle/deletions/`, because they ask for instances. */
 @Injectable()
 export class SharesService {
   constructor(

@@ -13,20 +13,20 @@ import type { RoleName } from '../../access/roles/role.entity';
 import { includesRole } from '../../access/roles/role.rules';
 import { roleOf } from '../../access/roles/roles.permissions';
 import { removeRollout } from './rollout.rules';
-import { rollouts } from './tables/rollouts.table';
+import { rollouts } from '../pending-changes/rollouts.table';
 import { isAdministratorId } from '../../access/users/administrator.rules';
 import { isSuspended } from '../../access/users/suspension.rules';
 import { users } from '../../access/users/users.table';
-import type { ChangeRequestEntity } from './tables/change-request.entity';
+import type { ChangeRequestEntity } from '../pending-changes/change-request.entity';
 import {
   changeRequests,
   closedChangeRequests,
   changeRequestEvents,
   changeRequestProjects,
   changeRequestTimers,
-} from './tables/change-request.table';
-import type { ClosedState } from './tables/closed-request.entity';
-import type { RequestEventType } from './tables/request-event.entity';
+} from '../pending-changes/change-request.table';
+import type { ClosedState } from '../pending-changes/closed-request.entity';
+import type { RequestEventType } from '../pending-changes/request-event.entity';
 import { writeRulesOf } from './write-policy.rules';
 
 /** The limit on pending change requests per project, so that a runaway script cannot exhaust memory. */

@@ -5,7 +5,7 @@ import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { changeRequestsOf } from './change-request.rules';
-import { emergencyWrites } from './tables/change-request.table';
+import { emergencyWrites } from '../pending-changes/change-request.table';
 import { minVersionForValueChanges } from './temporary-values.rules';
 import type { OwnershipFields } from './value-ownership.rules';
 

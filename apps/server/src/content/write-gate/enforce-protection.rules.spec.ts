@@ -12,7 +12,7 @@ import { deleteProject } from '../../access/projects/commands/delete-project.com
 import { removeProtection } from '../../changes/change-requests/commands/remove-protection.command';
 import { putSecret } from '../secrets/commands/put-secret.command';
 import { createToken } from '../../access/tokens/commands/create-token.command';
-import { changeRequests, undoableChanges } from './tables/change-request.table';
+import { changeRequests, undoableChanges } from '../pending-changes/change-request.table';
 
 const hourMs = 3_600_000;
 const emergency = (id: string) => ({ emergency: { id, reason: 'Checkout is down.' } });

@@ -1,5 +1,5 @@
 import { defineEvent } from '../../storage/consensus/domain-event';
-import type { RolloutEntity } from './tables/rollout.entity';
+import type { RolloutEntity } from '../pending-changes/rollout.entity';
 
 /** Emitted for every change to a rollout or its candidates. */
 export const rolloutChanged = defineEvent('rollout.changed')<{

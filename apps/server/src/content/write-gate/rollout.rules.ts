@@ -3,9 +3,9 @@ import { type Rejected, rejectionWithAdvice } from '../../common/problems/reject
 import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
-import type { Rollout, RolloutEntity, RolloutEventType, RolloutState } from './tables/rollout.entity';
+import type { Rollout, RolloutEntity, RolloutEventType, RolloutState } from '../pending-changes/rollout.entity';
 import { rolloutChanged } from './rollout.events';
-import { candidates, rolloutEvents, rollouts } from './tables/rollouts.table';
+import { candidates, rolloutEvents, rollouts } from '../pending-changes/rollouts.table';
 
 export const isActive = ({ state }: Pick<Rollout, 'state'>): boolean => state !== 'halted' && state !== 'finished';
 

@@ -1,8 +1,8 @@
 import { type Rejected, rejectionWithAdvice } from '../../common/problems/rejected';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { RequestOptions } from './change-intent.rules';
-import type { SafeguardsEntity } from './tables/rollout.entity';
-import { safeguards } from './tables/rollouts.table';
+import type { SafeguardsEntity } from '../pending-changes/rollout.entity';
+import { safeguards } from '../pending-changes/rollouts.table';
 import { checksOf, formatStages, ignoreOf, satisfiesStages, stagesOf } from './stages.rules';
 
 /** A project's required rollout stages, checks and work, and whether it rejects suspicious changes in size. */

@@ -4,8 +4,8 @@
 import { parseStored, findSecretReferences } from '@config-guardian/values';
 import type { ConfigName } from '../../common/config-name';
 import type { StateView } from '../../storage/consensus/state/state';
-import { changeRequests, temporaryChanges, temporaryValues } from './tables/change-request.table';
-import type { TemporaryValuesEntity } from './tables/temporary-values.entity';
+import { changeRequests, temporaryChanges, temporaryValues } from '../pending-changes/change-request.table';
+import type { TemporaryValuesEntity } from '../pending-changes/temporary-values.entity';
 
 /** Patches, undos and the ownership of values need this cluster version. */
 export const minVersionForValueChanges = 4;

@@ -22,8 +22,8 @@ import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { environmentOf } from '../../access/projects/environment.rules';
-import { changeRequests, takeovers, temporaryChanges, temporaryValues } from './tables/change-request.table';
-import type { OriginalValues, TemporaryValuesEntity } from './tables/temporary-values.entity';
+import { changeRequests, takeovers, temporaryChanges, temporaryValues } from '../pending-changes/change-request.table';
+import type { OriginalValues, TemporaryValuesEntity } from '../pending-changes/temporary-values.entity';
 import type { ProposedWrite } from './write-policy.rules';
 import { temporaryValuesOf } from './temporary-values.rules';
 

@@ -14,7 +14,7 @@ import { rolloutOfConfig, rolloutRunningError } from './rollout.rules';
 import { allowsStages, safeguardsOf, stagesRequiredError } from './safeguards.rules';
 import { findSuspiciousChange } from './size-guard.rules';
 import type { PolicyFields } from './change-intent.rules';
-import { undoableChanges } from './tables/change-request.table';
+import { undoableChanges } from '../pending-changes/change-request.table';
 
 /**
  * Why a change to a protected project is allowed: an approved change request (`request`), an emergency (`emergency`),

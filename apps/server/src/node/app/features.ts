@@ -1,7 +1,7 @@
 import type { Type } from '@nestjs/common';
 import { authFeature } from '../../access/auth/auth.feature';
 import { changeRequestsFeature } from '../../changes/change-requests/change-requests.feature';
-import { writeGateFeature } from '../../content/write-gate/write-gate.feature';
+import { pendingChangesFeature } from '../../content/pending-changes/pending-changes.feature';
 import { changesetsFeature } from '../../changes/changeset-api/changesets.feature';
 import { cliLoginFeature } from '../../access/cli-login/cli-login.feature';
 import { clusterFeature } from '../cluster/cluster.feature';
@@ -14,8 +14,8 @@ import { passwordChangesFeature } from '../../access/password-changes/password-c
 import { projectsFeature } from '../../access/projects/projects.feature';
 import { retentionFeature } from '../../changes/retention/retention.feature';
 import { rolesFeature } from '../../access/roles/roles.feature';
-import { rolloutsFeature } from '../../delivery/rollouts/rollouts.feature';
-import { changeHealthFeature } from '../../delivery/change-health/change-health.feature';
+import { rolloutsFeature } from '../../safety/rollouts/rollouts.feature';
+import { changeHealthFeature } from '../../safety/change-health/change-health.feature';
 import { schemasFeature } from '../../content/schemas/schemas.feature';
 import { secretValuesFeature } from '../../content/secret-values/secret-values.feature';
 import { secretsFeature } from '../../content/secrets/secrets.feature';
@@ -23,9 +23,9 @@ import { sharesFeature } from '../../content/shares/shares.feature';
 import { ssoFeature } from '../../access/sso/sso.feature';
 import { teamsFeature } from '../../access/teams/teams.feature';
 import { tokensFeature } from '../../access/tokens/tokens.feature';
-import { turnsFeature } from '../../delivery/turns/turns.feature';
+import { turnsFeature } from '../../safety/turns/turns.feature';
 import { usersFeature } from '../../access/users/users.feature';
-import { webhooksFeature } from '../../delivery/webhooks/webhooks.feature';
+import { webhooksFeature } from '../../webhooks/webhooks.feature';
 
 /** All features with tables or commands, in dependency order. A test checks that no `*.feature.ts` is missing. */
 const features: readonly Feature[] = [
@@ -39,7 +39,7 @@ const features: readonly Feature[] = [
   ssoFeature,
   cliLoginFeature,
   schemasFeature,
-  writeGateFeature,
+  pendingChangesFeature,
   secretValuesFeature,
   configsFeature,
   secretsFeature,

@@ -9,7 +9,7 @@ import { tryTransferLeadership } from '../../storage/consensus/log/leadership-tr
 import { NodeDatabase } from '../../storage/database/node-database';
 import { ApiKeyUsageRecorder } from '../../delivery/read/api-key-usage-recorder';
 import { ReadWorkers } from '../../delivery/read/workers/read-workers';
-import { StoppedNodes } from '../../delivery/instances/stopped-nodes';
+import { StoppedNodes } from '../../safety/instances/stopped-nodes';
 import { Watchers } from '../../delivery/read/watch/watchers';
 
 /** A leadership transfer takes a few round trips. If it takes longer, no other node is able to take over. */

@@ -4,7 +4,7 @@ import { selectCommandVersion } from '../../storage/consensus/command';
 import { encodeEnvelope } from '../../storage/consensus/envelope';
 import type { StatePosition } from '../../storage/consensus/state-machine';
 import type { ClusterSuccession } from '../../storage/consensus/succession/succeed-cluster.command';
-import { succeedClusterV2 } from '../../delivery/rollouts/commands/succeed-cluster.command';
+import { succeedClusterV2 } from '../../safety/rollouts/commands/succeed-cluster.command';
 
 /**
  * Builds the first log entry of a cluster that is restored from a backup or recovered from a lost quorum. The entry

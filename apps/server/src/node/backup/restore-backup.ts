@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { DataSource } from 'typeorm';
-import { changeRequests, changeRequestTimers } from '../../content/write-gate/tables/change-request.table';
+import { changeRequests, changeRequestTimers } from '../../content/pending-changes/change-request.table';
 import { newestClusterVersion } from '../../common/release';
 import type { NamedSecret } from '../../common/settings/login-settings';
 import type { CommandRegistry } from '../../storage/consensus/command.registry';

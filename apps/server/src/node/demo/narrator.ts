@@ -1,4 +1,4 @@
-import type { RolloutDto, RolloutSummaryDto } from '../../delivery/rollouts/api/rollouts.dto';
+import type { RolloutDto, RolloutSummaryDto } from '../../safety/rollouts/api/rollouts.dto';
 import type { ActivityDto } from '../../views/activity/activity.dto';
 import type { Company } from './company';
 

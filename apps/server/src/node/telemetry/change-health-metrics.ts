@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
-import { openRowsOf, windowOf } from '../../delivery/change-health/log/stored-window.rules';
-import { worseAppsOf } from '../../delivery/change-health/rule/window.rules';
+import { openRowsOf, windowOf } from '../../safety/change-health/log/stored-window.rules';
+import { worseAppsOf } from '../../safety/change-health/rule/window.rules';
 import { Metrics } from './metrics';
 
 @Injectable()

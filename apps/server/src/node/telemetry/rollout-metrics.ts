@@ -3,12 +3,12 @@ import type { OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import type { Counter } from 'prom-client';
 import { rolloutStartDelayMs } from '../../content/write-gate/change-request.rules';
-import { changeRequestTimers } from '../../content/write-gate/tables/change-request.table';
+import { changeRequestTimers } from '../../content/pending-changes/change-request.table';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
-import type { Rollout, RolloutEventEntity } from '../../content/write-gate/tables/rollout.entity';
+import type { Rollout, RolloutEventEntity } from '../../content/pending-changes/rollout.entity';
 import { isActive, publicStateOf } from '../../content/write-gate/rollout.rules';
-import { rolloutEvents, rollouts } from '../../content/write-gate/tables/rollouts.table';
-import { stageEndOf } from '../../delivery/rollouts/rule/progress.rules';
+import { rolloutEvents, rollouts } from '../../content/pending-changes/rollouts.table';
+import { stageEndOf } from '../../safety/rollouts/rule/progress.rules';
 import { Metrics } from './metrics';
 
 const activeStates = ['running', 'paused'] as const;

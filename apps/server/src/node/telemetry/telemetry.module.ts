@@ -3,7 +3,7 @@ import { BackupModule } from '../backup/backup.module';
 import { ClusterModule } from '../cluster/cluster.module';
 import { MirrorModule } from '../../delivery/mirror/mirror.module';
 import { ReadModule } from '../../delivery/read/read.module';
-import { WebhooksModule } from '../../delivery/webhooks/webhooks.module';
+import { WebhooksModule } from '../../webhooks/webhooks.module';
 import { BackupMetrics } from './backup-metrics';
 import { CommandMetrics } from './command-metrics';
 import { ConfigMetrics } from './config-metrics';

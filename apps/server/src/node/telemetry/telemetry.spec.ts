@@ -15,7 +15,7 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import type { ReadCounts } from '../../delivery/read/workers/read-counts';
 import { ReadWorkers } from '../../delivery/read/workers/read-workers';
-import { WebhookSender } from '../../delivery/webhooks/webhook-sender';
+import { WebhookSender } from '../../webhooks/webhook-sender';
 import { Watchers } from '../../delivery/read/watch/watchers';
 import { Mirror } from '../../delivery/mirror/mirror';
 import { createUser } from '../../access/users/commands/create-user.command';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { attemptOutcomes, WebhookSender } from '../../delivery/webhooks/webhook-sender';
-import { viewOf } from '../../delivery/webhooks/webhook.rules';
-import { webhooks } from '../../delivery/webhooks/webhooks.table';
+import { attemptOutcomes, WebhookSender } from '../../webhooks/webhook-sender';
+import { viewOf } from '../../webhooks/webhook.rules';
+import { webhooks } from '../../webhooks/webhooks.table';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import type { StateView } from '../../storage/consensus/state/state';
 import { Metrics } from './metrics';

@@ -16,7 +16,7 @@ import type { RequestContext } from '../../common/http/request-context';
 import { mapInSlices } from '../../common/time-slicer';
 import { describeProject } from '../../content/configs/copies/copy.rules';
 import { labelDeletedProject } from '../../content/shares/share.rules';
-import { webhooks } from '../../delivery/webhooks/webhooks.table';
+import { webhooks } from '../../webhooks/webhooks.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { findDeleted } from '../../storage/consensus/deletions/deletion.rules';
 import { History } from '../../storage/consensus/history';

@@ -2,7 +2,7 @@ import { Module } from '@nestjs/common';
 import { ChangesetsModule } from '../../changes/changesets/changesets.module';
 import { ConfigsModule } from '../../content/configs/configs.module';
 import { EnvironmentsModule } from '../../changes/environments/environments.module';
-import { ChangeHealthModule } from '../../delivery/change-health/change-health.module';
+import { ChangeHealthModule } from '../../safety/change-health/change-health.module';
 import { ActivityController } from './activity.controller';
 import { ActivityService } from './activity.service';
 import { RolloutActivity } from './rollout-activity';

@@ -27,7 +27,7 @@ import { actorName } from '../../access/roles/actor-name.rules';
 import { requireMember } from '../../access/roles/roles.permissions';
 import { describeUndo } from '../../changes/undo/undo.rules';
 import { isCopy, sourceFieldOf } from '../../content/configs/copies/copy.rules';
-import { ChangeHealthReader } from '../../delivery/change-health/api/change-health-reader';
+import { ChangeHealthReader } from '../../safety/change-health/api/change-health-reader';
 import type { ActivityDto, ActivityItemDto, ActivityQuery, PageOfActivityDto } from './activity.dto';
 import { loadAppliedChanges } from './applied-changes';
 import type { AppliedChange, ChangedConfig } from './applied-changes';

@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { approversOf } from '../../content/write-gate/change-request.rules';
-import type { RequestEventType } from '../../content/write-gate/tables/request-event.entity';
+import type { RequestEventType } from '../../content/pending-changes/request-event.entity';
 import type { VisibleProjects } from '../../changes/changesets/visible-projects';
 
 /** The change request behind a change. */

@@ -5,10 +5,10 @@ import { type Page, encodeCursor, parseCursorIndex } from '../../common/http/pag
 import type { RequestContext } from '../../common/http/request-context';
 import { activeRolloutsIn, keysOf, publicStateOf } from '../../content/write-gate/rollout.rules';
 import { stagesOf } from '../../content/write-gate/stages.rules';
-import type { Rollout } from '../../content/write-gate/tables/rollout.entity';
-import { concernsProjectsSql, hasConsumerIn, ownersLinkedBy } from '../../delivery/rollouts/api/linked-rollouts';
-import { showReason, showTitle, viewOf } from '../../delivery/rollouts/api/rollout-view.rules';
-import { isVisible } from '../../delivery/rollouts/commands/rollout-access.rules';
+import type { Rollout } from '../../content/pending-changes/rollout.entity';
+import { concernsProjectsSql, hasConsumerIn, ownersLinkedBy } from '../../safety/rollouts/api/linked-rollouts';
+import { showReason, showTitle, viewOf } from '../../safety/rollouts/api/rollout-view.rules';
+import { isVisible } from '../../safety/rollouts/commands/rollout-access.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
 import type { ActivityDto, ActivityQuery, ActivityRolloutDto, PageOfActivityDto } from './activity.dto';

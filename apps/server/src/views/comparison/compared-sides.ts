@@ -16,7 +16,7 @@ import { canView } from '../../access/roles/can-view';
 import { namedSchema } from '../../content/schemas/named-schema';
 import type { ResponseBudget } from '../../common/http/pagination/response-budget';
 import { configs as configTable } from '../../content/configs/tables/configs.table';
-import { temporaryChanges } from '../../content/write-gate/tables/change-request.table';
+import { temporaryChanges } from '../../content/pending-changes/change-request.table';
 import { inversesOf } from '../../content/write-gate/temporary-values.rules';
 import type { ComparedSideDto } from './comparison.dto';
 import type { FieldSide } from './differing-fields';

@@ -1,7 +1,7 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { PageOf } from '../../common/http/api-docs';
 import { IsFlag } from '../../common/http/validation/is-flag';
-import { ConnectionsDto } from '../../delivery/instances/instances.dto';
+import { ConnectionsDto } from '../../safety/instances/instances.dto';
 import { ProjectDto, SearchProjectsQuery } from '../../access/projects/projects.dto';
 import { NamedTeamDto } from '../../access/roles/named-team.dto';
 import { ProjectLabelDto } from '../../content/configs/copies/config-source.dto';

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
-import { ChangeHealthModule } from '../../delivery/change-health/change-health.module';
-import { InstancesModule } from '../../delivery/instances/instances.module';
+import { ChangeHealthModule } from '../../safety/change-health/change-health.module';
+import { InstancesModule } from '../../safety/instances/instances.module';
 import { ProjectsModule } from '../../access/projects/projects.module';
 import { OverviewController } from './overview.controller';
 import { OverviewService } from './overview.service';

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import type { ChangeRequestEntity } from '../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../content/pending-changes/change-request.entity';
 import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
-import { changeRequests, temporaryChanges } from '../../content/write-gate/tables/change-request.table';
+import { changeRequests, temporaryChanges } from '../../content/pending-changes/change-request.table';
 import { temporaryValuesOf } from '../../content/write-gate/temporary-values.rules';
 import { beforeDeadline, Deadline } from '../../common/deadline';
 import { reject, Rejected } from '../../common/problems/rejected';

@@ -3,7 +3,7 @@ import { LRUCache } from 'lru-cache';
 import { createHash } from 'node:crypto';
 import { lengthOf } from '../../common/threads/jobs';
 import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
-import { temporaryValues } from '../../content/write-gate/tables/change-request.table';
+import { temporaryValues } from '../../content/pending-changes/change-request.table';
 import { encodeCursor } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';

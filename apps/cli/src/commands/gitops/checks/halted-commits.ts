@@ -5,7 +5,7 @@
 // opens records that range, so later runs can find it.
 import { type ChangeOptions, opensChangeRequest } from '../../change-requests/change-options';
 import type { ChangeRequestDetails } from '../../change-requests/change-request';
-import { hasRequestedStages } from '../../change-requests/stages/start-rollout';
+import { hasRequestedStages } from '../../rollouts/start-rollout';
 import type { Context } from '../../shared/command';
 import { findCommitRequest, findUnpublishedRequest } from '../merge-base/commit-requests';
 import type { Comparison } from '../comparison/compare-directory';

@@ -37,7 +37,7 @@ import { openChangeRequestV5, type Reopening } from '../commands/open-change-req
 import { withdrawChangeRequest } from '../commands/withdraw-change-request.command';
 import { intentOf } from '../../../content/write-gate/change-intent';
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import {
   approvalsNeeded,
   authorsOf,
@@ -46,7 +46,7 @@ import {
   isDueOnApproval,
 } from '../../../content/write-gate/change-request.rules';
 import { workChoiceOf } from '../../../content/write-gate/stages.rules';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 import { parseMetadata, parsePromotion, type ChangeRequestMetadata } from '../input/parse-change-request';
 import { rejectField } from '../../changesets/body-fields';
 import { precheckAccess } from '../input/precheck-access';

@@ -10,8 +10,8 @@ import {
   requireChangeRequest,
   requireListedApprover,
 } from '../../../content/write-gate/change-request.rules';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 import type { Caller } from '../../../common/caller';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';

@@ -16,7 +16,7 @@ import {
   isDueOnApproval,
   setTimer,
 } from '../../../content/write-gate/change-request.rules';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 import { requirePendingRotation } from '../rules/rotation.rules';
 import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../rules/write-change-request.rules';
 import type { ChangeRequestResult } from '../rules/write-change-request.rules';

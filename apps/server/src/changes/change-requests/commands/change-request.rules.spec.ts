@@ -1,7 +1,7 @@
 import { ChangeRequestMachine, formatOutcome } from '../../../../../../test/support/changes/change-request-machine';
 import { root } from '../../../../../../test/support/content/config-machine';
 import { createProject } from '../../../access/projects/commands/create-project.command';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 import { maxChangeRequests } from '../../../content/write-gate/change-request.rules';
 import { hashChangeRequest } from '../../changesets/publication.rules';
 import { deleteProjectV3 } from './delete-project.command';

@@ -1,6 +1,6 @@
 import { reject } from '../../../common/problems/rejected';
 import type { StateView } from '../../../storage/consensus/state/state';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import { defineCommand } from '../../../storage/consensus/command';
 import { deleteProject } from '../../../access/projects/commands/delete-project.command';
 import { environmentsOf } from '../../../access/projects/environment.rules';

@@ -4,7 +4,7 @@ import type { ApplyContext } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { anyUser } from '../../../access/users/users.permissions';
 import { findSuperseded, requireReopenable } from '../rules/author-access.rules';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import { closeChangeRequest, recordEvent, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
 import { changeRequestAuditNote, resultOf, writeChangeRequest } from '../rules/write-change-request.rules';
 import type { ChangeRequestResult, ChangeRequestInput } from '../rules/write-change-request.rules';

@@ -9,8 +9,8 @@ import type { RequestOptions } from '../../../content/write-gate/change-intent.r
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
 import { uneditableRequestRow, recordEvent } from '../../../content/write-gate/change-request.rules';
 import { findIgnoredReadsRejection } from '../../../content/write-gate/safeguards.rules';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 import { defineCommand } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { findSuperseded } from '../rules/author-access.rules';

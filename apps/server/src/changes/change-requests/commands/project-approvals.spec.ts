@@ -4,7 +4,7 @@ import type { State } from '../../../storage/consensus/state/state';
 import { grantRole } from '../../../access/roles/commands/grant-role.command';
 import { revokeRole } from '../../../access/roles/commands/revoke-role.command';
 import { projectApprovalsOf } from '../../../content/write-gate/change-request.rules';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 
 it('counts an approval from cluster version 3 for all projects or none, also after the upgrade', () => {
   const fixture = new ChangeRequestMachine({ approvals: 1 });

@@ -1,7 +1,7 @@
 import { ChangeRequestMachine, formatOutcome } from '../../../../../../test/support/changes/change-request-machine';
 import { addComment } from './commands/add-comment.command';
 import { deleteComment } from './commands/delete-comment.command';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 
 const scope = { requestId: 'r', projectIds: ['p1'] };
 

@@ -3,7 +3,7 @@ import type { VisibleProjects } from '../../changesets/visible-projects';
 import { reject } from '../../../common/problems/rejected';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { requiredRolesOf } from '../../../content/write-gate/change-request.rules';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 
 /** Each event is stored once per project. Those before the last edit (`content_index`) may name removed projects. */
 const closedProjectsSql = `SELECT DISTINCT e.project_id AS "projectId" FROM closed_requests c

@@ -14,7 +14,7 @@ import { anyUser } from '../../../access/users/users.permissions';
 import { findApprovers } from './approvers';
 import { ApproversDto, PlannedChangeDto, PreviewApproversDto } from './approvers.dto';
 import { authorsOf, projectApprovalsOf, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 import { queryRequestProjects } from '../input/request-projects';
 import { highestRoles } from '../rules/write-change-request.rules';
 import { parseField } from '../../changesets/body-fields';

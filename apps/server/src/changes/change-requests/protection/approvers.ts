@@ -13,7 +13,7 @@ import { userGroups } from '../../../access/users/user-groups.table';
 import { users } from '../../../access/users/users.table';
 import { mayAcknowledge } from '../rules/acknowledgement.rules';
 import { maxListedApprovers, type ApproversDto, type ProjectApproversDto } from './approvers.dto';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import {
   approvalsNeeded,
   hasRequiredRoles,

@@ -10,7 +10,7 @@ import { reject } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { ChangeRequestContents, toChangeInput } from '../reading/change-request-contents';
 import { ChangeRequestReader, type ChangeRequestResponse } from '../reading/change-request-reader';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import { requireChangeRequest } from '../../../content/write-gate/change-request.rules';
 import { RotationWriter } from './rotation-writer';
 

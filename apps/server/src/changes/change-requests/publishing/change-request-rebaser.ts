@@ -14,8 +14,8 @@ import { runMerge } from '../../environments/merge/merge-reply';
 import { hasTemplates } from '../../../content/secret-values/secret.rules';
 import { templatesIn } from '../../../content/secret-values/templates';
 import { baseVersionField, toChangeInput } from '../reading/change-request-contents';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import type { RequestItemEntity } from '../../../content/write-gate/tables/request-item.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
+import type { RequestItemEntity } from '../../../content/pending-changes/request-item.entity';
 import { inversesOf } from '../../../content/write-gate/temporary-values.rules';
 
 type RebaseResult =

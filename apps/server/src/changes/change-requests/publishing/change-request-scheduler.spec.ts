@@ -3,11 +3,11 @@ import { setImmediate } from 'node:timers/promises';
 import { reject } from '../../../common/problems/rejected';
 import type { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { LeaderTasks } from '../../../storage/consensus/leader-tasks';
-import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { rollouts } from '../../../content/pending-changes/rollouts.table';
 import type { ChangeRequestContents } from '../reading/change-request-contents';
 import type { ChangeRequestPublisher } from './change-request-publisher';
 import { ChangeRequestScheduler } from './change-request-scheduler';
-import { changeRequests, changeRequestTimers } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests, changeRequestTimers } from '../../../content/pending-changes/change-request.table';
 import type { TemporaryChangeExpiry } from './temporary-change-expiry';
 
 interface DueStep {

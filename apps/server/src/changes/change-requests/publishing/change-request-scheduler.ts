@@ -5,13 +5,13 @@ import { problems } from '../../../common/problems/problems';
 import { describeErrors, Rejected, withoutAdvice } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { LeaderTasks, type LeaderTask } from '../../../storage/consensus/leader-tasks';
-import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { rollouts } from '../../../content/pending-changes/rollouts.table';
 import { tokens } from '../../../access/tokens/tokens.table';
 import { ChangeRequestContents } from '../reading/change-request-contents';
 import { ChangeRequestPublisher } from './change-request-publisher';
 import { stopChangeRequest, type StopChangeRequest } from '../commands/stop-change-request.command';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import { changeRequests, changeRequestTimers } from '../../../content/write-gate/tables/change-request.table';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
+import { changeRequests, changeRequestTimers } from '../../../content/pending-changes/change-request.table';
 import { TemporaryChangeExpiry } from './temporary-change-expiry';
 
 const tokenCheckIntervalMs = 60_000;

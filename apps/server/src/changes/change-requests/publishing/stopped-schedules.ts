@@ -3,9 +3,9 @@ import { In } from 'typeorm';
 import type { Deadline } from '../../../common/deadline';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import { changeRequestsOf } from '../../../content/write-gate/change-request.rules';
-import { RequestItemEntity } from '../../../content/write-gate/tables/request-item.entity';
+import { RequestItemEntity } from '../../../content/pending-changes/request-item.entity';
 import { OutdatedItems } from '../reading/outdated-items';
 
 interface Write {

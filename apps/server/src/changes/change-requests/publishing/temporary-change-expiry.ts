@@ -22,10 +22,10 @@ import { History } from '../../../storage/consensus/history';
 import type { StateView } from '../../../storage/consensus/state/state';
 import type { ExpireRequestDto } from '../input/change-request-input.dto';
 import { intentOf } from '../../../content/write-gate/change-intent';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import { requireChangeRequest } from '../../../content/write-gate/change-request.rules';
-import { temporaryChanges, temporaryValues } from '../../../content/write-gate/tables/change-request.table';
-import type { TemporaryValuesEntity } from '../../../content/write-gate/tables/temporary-values.entity';
+import { temporaryChanges, temporaryValues } from '../../../content/pending-changes/change-request.table';
+import type { TemporaryValuesEntity } from '../../../content/pending-changes/temporary-values.entity';
 import { configsOwnedBy } from '../../../content/write-gate/temporary-values.rules';
 
 const timeoutMs = 30_000;

@@ -7,7 +7,7 @@ import {
   requiredRolesOf,
   reviewableProjectsOf,
 } from '../../../content/write-gate/change-request.rules';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import type { ApprovalProgressDto } from '../input/change-request.dto';
 
 /**

@@ -7,9 +7,9 @@ import type { BaseVersionField } from '../../../content/configs/config-base.rule
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import type { StateView } from '../../../storage/consensus/state/state';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import { RequestEventEntity } from '../../../content/write-gate/tables/request-event.entity';
-import { RequestItemEntity } from '../../../content/write-gate/tables/request-item.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
+import { RequestEventEntity } from '../../../content/pending-changes/request-event.entity';
+import { RequestItemEntity } from '../../../content/pending-changes/request-item.entity';
 import { guardsOf, OutdatedItems, type OutdatedReason } from './outdated-items';
 
 export interface ChangeRequestContent {

@@ -3,10 +3,10 @@ import type { EntityManager } from 'typeorm';
 import { ChangesetItemEntity } from '../../changesets/tables/changeset-item.entity';
 import type { VisibleProjects } from '../../changesets/visible-projects';
 import { ConfigRevisionEntity } from '../../../content/configs/tables/config-revision.entity';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import { ClosedRequestEntity } from '../../../content/write-gate/tables/closed-request.entity';
-import { RequestEventEntity } from '../../../content/write-gate/tables/request-event.entity';
-import { RequestItemEntity } from '../../../content/write-gate/tables/request-item.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
+import { ClosedRequestEntity } from '../../../content/pending-changes/closed-request.entity';
+import { RequestEventEntity } from '../../../content/pending-changes/request-event.entity';
+import { RequestItemEntity } from '../../../content/pending-changes/request-item.entity';
 import { filterEventNote, withVisibleProblem } from './event-notes';
 import { removalMarkOf } from '../../../content/configs/removed-versions.rules';
 

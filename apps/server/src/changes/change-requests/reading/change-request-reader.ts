@@ -33,15 +33,15 @@ import { schemas } from '../../../content/schemas/schemas.table';
 import { toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
 import type { RequestWithChangesDto, OwnedValuesDto, RequestItemDto, RotationDto } from '../input/change-request.dto';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import { requireChangeRequest } from '../../../content/write-gate/change-request.rules';
 import {
   changeRequests,
   temporaryChanges,
   temporaryValues,
-} from '../../../content/write-gate/tables/change-request.table';
-import { RequestEventEntity } from '../../../content/write-gate/tables/request-event.entity';
-import { RequestItemEntity } from '../../../content/write-gate/tables/request-item.entity';
+} from '../../../content/pending-changes/change-request.table';
+import { RequestEventEntity } from '../../../content/pending-changes/request-event.entity';
+import { RequestItemEntity } from '../../../content/pending-changes/request-item.entity';
 import { temporaryValuesOf } from '../../../content/write-gate/temporary-values.rules';
 import { rewordEventNote } from './event-notes';
 import { guardsOf, type OutdatedReason } from './outdated-items';

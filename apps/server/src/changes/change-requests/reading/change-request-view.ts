@@ -8,13 +8,13 @@ import { projects } from '../../../access/projects/projects.table';
 import { actorName } from '../../../access/roles/actor-name.rules';
 import { roleIn } from '../../../access/roles/role.rules';
 import { activeRolloutOf, publicStateOf } from '../../../content/write-gate/rollout.rules';
-import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { rollouts } from '../../../content/pending-changes/rollouts.table';
 import { checksOf, ignoredSignalsOf, workChoiceOf, stagesOf } from '../../../content/write-gate/stages.rules';
 import { requireActor } from '../../../access/users/users.permissions';
 import { mayAcknowledge } from '../rules/acknowledgement.rules';
 import { mayEdit, mayReopen, mayWithdraw } from '../rules/author-access.rules';
 import type { ChangeRequestAction, PersonDto, RequestDto } from '../input/change-request.dto';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import {
   approversOf,
   approvalsNeeded,
@@ -29,7 +29,7 @@ import {
   reviewableProjectsOf,
   rolloutStartDelayMs,
 } from '../../../content/write-gate/change-request.rules';
-import type { ClosedRequestEntity } from '../../../content/write-gate/tables/closed-request.entity';
+import type { ClosedRequestEntity } from '../../../content/pending-changes/closed-request.entity';
 import { configsCreatedBy, configsOwnedBy } from '../../../content/write-gate/temporary-values.rules';
 import { approvalProgressOf, describeMissingApprovals } from './approval-progress';
 import { rewordProblem } from './event-notes';

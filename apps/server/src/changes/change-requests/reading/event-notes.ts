@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
-import type { ClosedRequestEntity } from '../../../content/write-gate/tables/closed-request.entity';
-import type { RequestEventEntity } from '../../../content/write-gate/tables/request-event.entity';
+import type { ClosedRequestEntity } from '../../../content/pending-changes/closed-request.entity';
+import type { RequestEventEntity } from '../../../content/pending-changes/request-event.entity';
 import type { VisibleProjects } from '../../changesets/visible-projects';
 import { deletedProjectProblem } from '../../../content/write-gate/change-request.rules';
 import {

@@ -11,9 +11,9 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { schemas } from '../../../content/schemas/schemas.table';
 import { secrets } from '../../../content/secret-values/secrets.table';
 import { guardsOf } from './outdated-items';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import { requiredRolesOf } from '../../../content/write-gate/change-request.rules';
-import { RequestItemEntity } from '../../../content/write-gate/tables/request-item.entity';
+import { RequestItemEntity } from '../../../content/pending-changes/request-item.entity';
 
 /** Selects the items to validate: all if a schema has changed (`$2`), otherwise those that may use a secret. */
 const itemsSql = `SELECT place FROM request_items

@@ -8,8 +8,8 @@ import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { configs } from '../../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import type { RequestItemEntity } from '../../../content/write-gate/tables/request-item.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
+import type { RequestItemEntity } from '../../../content/pending-changes/request-item.entity';
 
 const deletionSql = `SELECT 1 FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND mod_index > $3 AND operation = 'delete' LIMIT 1`;

@@ -1,7 +1,7 @@
 import type { Caller } from '../../../common/caller';
 import { isAcknowledgedIn, mayReviewAll, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
 import type { RequiredRole } from '../../../content/write-gate/change-request.rules';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import type { StateView } from '../../../storage/consensus/state/state';
 
 /** From this cluster version on, an emergency change is acknowledged project by project. */

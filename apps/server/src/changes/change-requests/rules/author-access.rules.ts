@@ -3,7 +3,7 @@ import { hasRestrictedToken } from '../../../common/caller';
 import type { Caller } from '../../../common/caller';
 import { reject } from '../../../common/problems/rejected';
 import type { StateView } from '../../../storage/consensus/state/state';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import {
   hasRequiredRoles,
   requiredRolesOf,

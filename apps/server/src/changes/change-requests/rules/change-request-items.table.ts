@@ -1,5 +1,5 @@
 import { defineHistory } from '../../../storage/consensus/state/table-definition';
-import { RequestItemEntity } from '../../../content/write-gate/tables/request-item.entity';
+import { RequestItemEntity } from '../../../content/pending-changes/request-item.entity';
 
 export const changeRequestItems = defineHistory<RequestItemEntity>({
   name: 'request_items',

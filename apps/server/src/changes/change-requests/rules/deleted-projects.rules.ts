@@ -3,7 +3,7 @@
 import type { ApplyContext } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { projects } from '../../../access/projects/projects.table';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import {
   deletedProjectProblem,
   recordEvent,
@@ -11,7 +11,7 @@ import {
   setTimer,
 } from '../../../content/write-gate/change-request.rules';
 import type { RequiredRole } from '../../../content/write-gate/change-request.rules';
-import { changeRequestProjects, changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequestProjects, changeRequests } from '../../../content/pending-changes/change-request.table';
 
 /**
  * Keeps a change request in its other projects after one was deleted, and fails it if it was waiting to be published.

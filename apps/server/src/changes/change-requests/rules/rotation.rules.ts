@@ -11,8 +11,8 @@ import { rotationOf, findStagesRejection } from '../../../content/secrets/secret
 import type { Rotation } from '../../../content/secrets/secret-protection.rules';
 import { requireChangeRequest, requireRoles, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { requireAuthorAndApprovals } from '../../changesets/publication.rules';
 

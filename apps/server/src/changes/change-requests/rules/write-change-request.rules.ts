@@ -15,7 +15,7 @@ import { findIgnoredReadsRejection } from '../../../content/write-gate/safeguard
 import { templatesField } from '../../../content/secret-values/secret.rules';
 import { changeRequestItems } from './change-request-items.table';
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
-import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
+import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import {
   minVersionForApprovalsByProject,
   authorsOf,
@@ -26,7 +26,7 @@ import {
   setTimer,
 } from '../../../content/write-gate/change-request.rules';
 import type { RequiredRole } from '../../../content/write-gate/change-request.rules';
-import { changeRequests, changeRequestProjects } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests, changeRequestProjects } from '../../../content/pending-changes/change-request.table';
 import { requireStageable, requireSafeguards } from './staged-request.rules';
 
 export interface ChangeRequestInput extends RequestedChange {

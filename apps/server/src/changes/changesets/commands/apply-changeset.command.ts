@@ -38,7 +38,7 @@ import {
   recordExpiry,
 } from '../publication.rules';
 import { releaseOwnership } from '../../../content/write-gate/value-ownership.rules';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 import { enforceServedSize } from '../../../content/configs/copies/served-size.rules';
 import { enforceComparisonLimit } from '../../../content/configs/comparison-limit.rules';
 

@@ -7,7 +7,7 @@ import type { EntityManager } from 'typeorm';
 import type { OnModuleInit } from '@nestjs/common';
 import { createExpiryRisk, createWarning, formatConfigPath } from '@config-guardian/values';
 import type { Warning } from '@config-guardian/values';
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests } from '../../../content/pending-changes/change-request.table';
 import { temporaryValuesOf } from '../../../content/write-gate/temporary-values.rules';
 import type { RequestContext } from '../../../common/http/request-context';
 import type { ConfigName } from '../../../common/config-name';

@@ -1,5 +1,5 @@
 import { configs } from '../../../content/configs/tables/configs.table';
-import { undoableChanges } from '../../../content/write-gate/tables/change-request.table';
+import { undoableChanges } from '../../../content/pending-changes/change-request.table';
 import type { CheckedWrite } from '../../../content/write-gate/warning-source';
 import { hashValue } from '../../../content/write-gate/write-policy.rules';
 import type { ConsensusService } from '../../../storage/consensus/consensus.service';

@@ -1,5 +1,5 @@
 import type { ConfigName } from '../../../common/config-name';
-import { changeRequests, undoableChanges } from '../../../content/write-gate/tables/change-request.table';
+import { changeRequests, undoableChanges } from '../../../content/pending-changes/change-request.table';
 import { lastVersionOf } from '../../changesets/changeset.rules';
 import { versionsErased } from '../../../content/configs/config.events';
 import { configSubject } from '../../../content/configs/config.rules';

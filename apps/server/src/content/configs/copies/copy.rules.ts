@@ -8,7 +8,7 @@ import { listNames } from '../../../common/problems/list-names';
 import { reject } from '../../../common/problems/rejected';
 import type { StateView } from '../../../storage/consensus/state/state';
 import type { TableView } from '../../../storage/consensus/state/table-view';
-import { temporaryChanges } from '../../write-gate/tables/change-request.table';
+import { temporaryChanges } from '../../pending-changes/change-request.table';
 import { isCreation, temporaryValuesOf } from '../../write-gate/temporary-values.rules';
 import type { ConfigShareEntity } from '../tables/config-share.entity';
 import type { ConfigEntity } from '../tables/config.entity';

@@ -1,4 +1,4 @@
-import { temporaryValues } from '../../write-gate/tables/change-request.table';
+import { temporaryValues } from '../../pending-changes/change-request.table';
 import type { Caller } from '../../../common/caller';
 import { listNames, maxListedNames } from '../../../common/problems/list-names';
 import { reject } from '../../../common/problems/rejected';
@@ -6,7 +6,7 @@ import { restorableUntil } from '../../../storage/consensus/deletions/deletion.r
 import type { StateView } from '../../../storage/consensus/state/state';
 import { findDeletedProject } from '../../../access/projects/deleted-project.rules';
 import { projectNamesOf } from '../../../access/projects/project.rules';
-import { candidates } from '../../write-gate/tables/rollouts.table';
+import { candidates } from '../../pending-changes/rollouts.table';
 import type { SchemaEntity } from '../../schemas/schema.entity';
 import { dependentsOf, referencesOf, requireSchema } from '../../schemas/schema.rules';
 import type { ConfigEntity } from '../tables/config.entity';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { changeRequests } from '../../write-gate/tables/change-request.table';
+import { changeRequests } from '../../pending-changes/change-request.table';
 import { qualifiedNameOf } from '../../../access/projects/project.rules';
 import { projects } from '../../../access/projects/projects.table';
 import type { ConfigName } from '../../../common/config-name';

@@ -7,7 +7,7 @@ import { reject, Rejected } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { encodeKey } from '../../../storage/consensus/state/table-definition';
 import { findDeletedProject } from '../../../access/projects/deleted-project.rules';
-import { candidates } from '../../write-gate/tables/rollouts.table';
+import { candidates } from '../../pending-changes/rollouts.table';
 import { candidatesOf, SchemaCatalogue, sourceOf } from '../../schemas/schema-bundle';
 import { candidateOf, withContentPointer, SchemaChecks } from '../../schemas/schema-checks';
 import type { InspectedSchema } from '../../schemas/schema-checks';

@@ -21,7 +21,7 @@ import type { Emergency } from '../../write-gate/change-intent.rules';
 import { withIntent } from '../../write-gate/change-intent.rules';
 import { rolloutChanged } from '../../write-gate/rollout.events';
 import { haltRollout } from '../../write-gate/rollout.rules';
-import { candidates } from '../../write-gate/tables/rollouts.table';
+import { candidates } from '../../pending-changes/rollouts.table';
 import { secretPut } from '../../secret-values/secret.events';
 import { withSecretVersion } from '../../secret-values/secret.rules';
 import { keptSecrets, secrets, pendingSecrets } from '../../secret-values/secrets.table';

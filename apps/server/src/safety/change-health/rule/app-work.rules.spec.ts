@@ -1,0 +1,22 @@
+import { WatchedProject } from '../../../../../../test/support/safety/watched-project';
+import { toAppWork } from './app-work.rules';
+import type { WatchedApp } from './window.rules';
+
+it('dates failed work from the onset of the crashes that it is a part of, so that a fix gets turns', () => {
+  const app = { failures: [{ signal: 'losses', onsetAt: 7 }], gate: { provenIndex: 0, isSuspected: true } };
+  expect(toAppWork(app as unknown as WatchedApp).trouble).toMatchObject({ state: 'suspected', since: 7 });
+});
+
+it('shows a recovery in an open window, also if only the failure has kept that window open', () => {
+  const project = new WatchedProject();
+  for (const process of project.processes) process.takesTurns = true;
+  const bad = project.publish();
+  project.errorShare = 1;
+  project.run(700);
+  project.errorShare = 0;
+  for (let second = 0; second < 60 && project.healthOf(bad)?.state === 'worse'; second++) project.run(1);
+  expect(project.window.closedAt).toBeNull();
+  expect(toAppWork(project.window.apps[0]).recoveredAt).toBeGreaterThan(0);
+  project.run(30);
+  expect(project.window.closedAt).not.toBeNull();
+});

@@ -1,0 +1,254 @@
+import { PermittedConfigs } from '../../access/projects/api-key-grant';
+import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
+import { groupBy } from '../../common/group-by';
+import type { WatchedKeys } from '../../delivery/read/watch/event-frames';
+import type { Counters } from './counters.rules';
+import { identityKeyOf } from './instance';
+import type { FallbackProblem, InstanceIdentity, SeenInstance } from './instance';
+import { doesWork, isLongRunning } from './process-kinds.rules';
+
+/** An instance's watch stream. */
+export interface InstanceStream {
+  readonly appliedIndex: number;
+  readonly keys?: WatchedKeys;
+  acknowledge(index: number): void;
+}
+
+/** The parts of an instance's latest report that describe which values it does not use. */
+interface Faults extends Pick<SeenInstance, 'problem' | 'failures' | 'unreadKeys' | 'unready'> {
+  readonly baseline?: Counters | undefined;
+}
+
+/** The instances that watch only some configs, by their identity keys. Sent between nodes. */
+export interface LimitedWatchers {
+  readonly patterns: readonly string[];
+  readonly identityKeys: readonly string[];
+}
+
+/** The properties of a process that its stream's headers report. */
+interface ProcessTraits {
+  readonly pool?: string | undefined;
+  readonly takesTurns?: boolean;
+  readonly handlesSigterm?: boolean;
+  readonly fallbackProblem?: FallbackProblem | undefined;
+}
+
+interface InstanceEntry extends InstanceIdentity {
+  readonly sdk: string;
+  connectedSince: string;
+  readonly firstSeenAt: number;
+  traits?: ProcessTraits | undefined;
+  stream: InstanceStream | undefined;
+  /** The index from the latest report made without a stream. */
+  reportedIndex: number;
+  lastSeenAt: number;
+  /** Whether the instance's latest request was rejected because its API key is invalid. */
+  hasInvalidKey: boolean;
+  grant?: ApiKeyGrant | undefined;
+  /** The keys of its latest stream, or else those that its API key permits. */
+  keys?: InstanceStream['keys'];
+  faults?: Faults;
+}
+
+const maxInstancesPerProject = 10_000;
+/**
+ * An instance counts as lost after this long without contact. A polling client polls every 10 seconds, and in between
+ * may spend 15 seconds trying to open a stream.
+ */
+const lostAfterMs = 30_000;
+/** How long a lost instance stays in the list. */
+const lostRetentionMs = 60_000;
+/** Clients reconnect within ten seconds, so the list is complete this long after startup. */
+export const warmUpMs = 15_000;
+
+/**
+ * The instances that are connected to this node or have reported to it. Kept only in memory, with a limit per project.
+ */
+export class InstanceRegistry {
+  readonly #byProject = new Map<string, Map<string, InstanceEntry>>();
+
+  #openedAt: number | undefined;
+
+  constructor(private readonly now: () => number = () => performance.now()) {}
+
+  /** Called when the node starts serving. */
+  open(): void {
+    this.#openedAt ??= this.now();
+  }
+
+  /** True shortly after startup, while instances may still be reconnecting. */
+  get isWarmingUp(): boolean {
+    return this.#openedAt === undefined || this.now() - this.#openedAt < warmUpMs;
+  }
+
+  /** Registers a stream. Returns a function to call when it ends. */
+  registerStream(
+    projectId: string,
+    identity: InstanceIdentity,
+    sdk: string,
+    stream: InstanceStream,
+    grant?: ApiKeyGrant,
+    traits?: ProcessTraits,
+  ): () => void {
+    const entry = this.#findOrCreate(projectId, identity, sdk);
+    // The project has reached its instance limit, so this instance is not listed. Its stream stays open, because
+    // streams have a separate limit.
+    if (!entry) return () => undefined;
+    entry.stream = stream;
+    entry.keys = stream.keys;
+    entry.traits = traits;
+    entry.grant = grant;
+    entry.hasInvalidKey = false;
+    entry.connectedSince = new Date().toISOString();
+    return () => {
+      if (entry.stream !== stream) return;
+      entry.reportedIndex = stream.appliedIndex;
+      entry.stream = undefined;
+      // An instance that shuts down cleanly reports this before it closes its stream. This instance did not, so it
+      // counts as lost until its next contact.
+      entry.lastSeenAt = this.now() - lostAfterMs;
+    };
+  }
+
+  /** Returns whether the instance is registered with this stream. */
+  hasStream(projectId: string, identity: InstanceIdentity, stream: InstanceStream): boolean {
+    return this.#byProject.get(projectId)?.get(identityKeyOf(identity))?.stream === stream;
+  }
+
+  /** Returns whether a streaming instance reports a problem, and has not applied any values since it started. */
+  hasNeverWorked(projectId: string, identity: InstanceIdentity): boolean {
+    const entry = this.#byProject.get(projectId)?.get(identityKeyOf(identity));
+    return entry?.faults?.problem !== undefined && entry.stream?.appliedIndex === 0;
+  }
+
+  /** Records the index that the instance has applied. Returns false if its stream is not on this node. */
+  acknowledge(projectId: string, identity: InstanceIdentity, index: number, faults?: Faults): boolean {
+    const entry = this.#byProject.get(projectId)?.get(identityKeyOf(identity));
+    if (!entry?.stream) return false;
+    entry.stream.acknowledge(index);
+    entry.faults = faults;
+    return true;
+  }
+
+  /**
+   * Records a report from an instance that has no stream on any node. Returns false if the project has too many
+   * instances.
+   */
+  report(grant: ApiKeyGrant, identity: InstanceIdentity, sdk: string, index: number, faults?: Faults): boolean {
+    const entry = this.#findOrCreate(grant.projectId, identity, sdk);
+    if (!entry) return false;
+    if (entry.grant?.permitted !== grant.permitted) entry.keys = grant.permitted;
+    entry.grant = grant;
+    entry.reportedIndex = index;
+    entry.faults = faults;
+    entry.lastSeenAt = this.now();
+    entry.hasInvalidKey = false;
+    return true;
+  }
+
+  /**
+   * Records that an instance sent an invalid API key. The key no longer identifies a project, so all projects are
+   * searched. Returns false if the instance is unknown or has a stream.
+   */
+  recordInvalidKey(identity: InstanceIdentity): boolean {
+    const instanceKey = identityKeyOf(identity);
+    for (const entries of this.#byProject.values()) {
+      const entry = entries.get(instanceKey);
+      if (!entry || entry.stream) continue;
+      entry.hasInvalidKey = true;
+      entry.lastSeenAt = this.now();
+      return true;
+    }
+    return false;
+  }
+
+  leave(projectId: string, identity: InstanceIdentity): void {
+    const entries = this.#byProject.get(projectId);
+    entries?.delete(identityKeyOf(identity));
+    if (entries?.size === 0) this.#byProject.delete(projectId);
+  }
+
+  list(projectId: string, configKeys?: readonly string[]): readonly SeenInstance[] {
+    this.#prune(projectId);
+    return [...(this.#byProject.get(projectId)?.values() ?? [])].map((entry) => {
+      const { app, instance, client, sdk, connectedSince, stream, reportedIndex, keys, faults } = entry;
+      const { problem, failures, unreadKeys: allUnreadKeys = [], unready, baseline } = faults ?? {};
+      const unreadKeys = configKeys?.filter((key) => allUnreadKeys.includes(key)) ?? allUnreadKeys;
+      const lifetime = { pool: entry.traits?.pool, startedAt: entry.firstSeenAt, lastSeenAt: this.now() };
+      const isShortLived = !isLongRunning(lifetime);
+      const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
+      // A client with an invalid key waits up to a minute before it retries, so its silence does not mean that it is
+      // lost.
+      const offlinePresence = entry.hasInvalidKey ? 'refused' : silentMs < lostAfterMs ? 'polling' : 'lost';
+      const presence = stream ? 'streaming' : offlinePresence;
+      const appliedIndex = stream?.appliedIndex ?? reportedIndex;
+      return {
+        app,
+        instance,
+        client,
+        sdk,
+        apiKeyName: entry.grant?.name,
+        apiKeyHash: entry.grant?.apiKeyHash,
+        connectedSince,
+        appliedIndex,
+        presence,
+        silentMs,
+        ...(problem !== undefined && { problem }),
+        ...(failures && { failures }),
+        ...(entry.traits?.fallbackProblem && { fallbackProblem: entry.traits.fallbackProblem }),
+        ...(unreadKeys.length > 0 && { unreadKeys }),
+        ...(doesWork([baseline]) && { hasWork: true as const }),
+        ...(isShortLived && { isShortLived }),
+        ...(entry.traits?.takesTurns && { takesTurns: true as const }),
+        ...(entry.traits?.takesTurns && unready && { unready }),
+        ...(presence === 'lost' && entry.traits?.handlesSigterm && { handlesSigterm: true as const }),
+        ...(configKeys?.every((key) => keys?.has(key) === false) && { ignoresKey: true as const }),
+      };
+    });
+  }
+
+  /** The instances of an app share one object for their keys, so each list of keys is usually returned once. */
+  listLimitedWatchers(projectId: string): readonly LimitedWatchers[] {
+    const groups = groupBy(this.#byProject.get(projectId) ?? [], ([, { keys }]) => keys);
+    return [...groups].flatMap(([keys, entries]) => {
+      if (!keys) return [];
+      const patterns = keys instanceof PermittedConfigs ? keys.patterns : [...keys];
+      return { patterns, identityKeys: entries.map(([identityKey]) => identityKey) };
+    });
+  }
+
+  #findOrCreate(
+    projectId: string,
+    { app, instance, client }: InstanceIdentity,
+    sdk: string,
+  ): InstanceEntry | undefined {
+    const entries = this.#byProject.get(projectId) ?? new Map<string, InstanceEntry>();
+    const instanceKey = identityKeyOf({ app, instance, client });
+    const existing = entries.get(instanceKey);
+    if (existing) return existing;
+    if (entries.size >= maxInstancesPerProject) this.#prune(projectId);
+    if (entries.size >= maxInstancesPerProject) return undefined;
+    const connectedSince = new Date().toISOString();
+    const entry: InstanceEntry = {
+      app,
+      instance,
+      client,
+      sdk,
+      connectedSince,
+      firstSeenAt: this.now(),
+      stream: undefined,
+      reportedIndex: 0,
+      lastSeenAt: this.now(),
+      hasInvalidKey: false,
+    };
+    this.#byProject.set(projectId, entries.set(instanceKey, entry));
+    return entry;
+  }
+
+  #prune(projectId: string): void {
+    const entries = this.#byProject.get(projectId);
+    for (const [instanceKey, { stream, lastSeenAt }] of entries ?? [])
+      if (!stream && this.now() - lastSeenAt >= lostAfterMs + lostRetentionMs) entries?.delete(instanceKey);
+    if (entries?.size === 0) this.#byProject.delete(projectId);
+  }
+}

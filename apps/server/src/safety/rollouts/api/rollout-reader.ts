@@ -1,0 +1,333 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { projects } from '../../../access/projects/projects.table';
+import { actorName } from '../../../access/roles/actor-name.rules';
+import { projectRole } from '../../../access/roles/roles.permissions';
+import { projectsVisibleTo, requireVisibleFamily } from '../../../changes/changesets/visible-projects';
+import { SupersededRollouts } from '../../../changes/changesets/warnings/superseded-rollouts';
+import { groupBy } from '../../../common/group-by';
+import { decodeCursor, rejectCursor, toPage } from '../../../common/http/pagination/page';
+import type { Page } from '../../../common/http/pagination/page';
+import type { RequestContext } from '../../../common/http/request-context';
+import { reject } from '../../../common/problems/rejected';
+import { SETTINGS } from '../../../common/settings/settings';
+import type { Settings } from '../../../common/settings/settings';
+import { hasRequiredRoles } from '../../../content/write-gate/change-request.rules';
+import { activeRolloutOf, isActive, publicStateOf } from '../../../content/write-gate/rollout.rules';
+import { checksOf, ignoredSignalsOf, stagesOf } from '../../../content/write-gate/stages.rules';
+import { RolloutEventEntity } from '../../../content/pending-changes/rollout.entity';
+import type { Rollout } from '../../../content/pending-changes/rollout.entity';
+import { rollouts } from '../../../content/pending-changes/rollouts.table';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { History } from '../../../storage/consensus/history';
+import { locateApp } from '../../instances/consumers.rules';
+import { instanceKeyOf } from '../../instances/instance';
+import { holdsChange, isLive, reportOf } from '../../judging/process.rules';
+import type { InstanceName, ObservedProcess } from '../../judging/process.rules';
+import { isVisible } from '../commands/rollout-access.rules';
+import { configsOf, RolloutSurvey } from '../conductor/rollout-survey';
+import { rolesOf } from '../rule/cuts.rules';
+import type { Evidence } from '../rule/evidence.rules';
+import { findSuspicious } from '../rule/failed-work.rules';
+import { appsOf, progressOf, stageEndOf, isWorkRequired } from '../rule/progress.rules';
+import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
+import { listWithheldReasons } from '../rule/rejections.rules';
+import { describeUntested, describeUntried } from '../rule/untried.rules';
+import { describeRejection, judge } from '../rule/verdict.rules';
+import { EvidenceReader } from './evidence-reader';
+import { concernsProjectsSql, hasConsumerIn, ownersLinkedBy } from './linked-rollouts';
+import { findView, showReason, showTitle, viewOf } from './rollout-view.rules';
+import type { RolloutView } from './rollout-view.rules';
+import { instanceStates } from './rollouts.dto';
+import type { InstanceState, ListRolloutsQuery, RolloutAppDto, RolloutDto, RolloutSummaryDto } from './rollouts.dto';
+
+type Details = Pick<
+  RolloutDto,
+  'waitingFor' | 'waitingCause' | 'haltsAt' | 'apps' | 'bystanders' | 'bystanderCount' | 'checks'
+>;
+
+const maxListedInstances = 500;
+const maxListedEvents = 100;
+
+/** Selects the last step of each change request's latest attempt, also from the owners ($4) that $1 links from. */
+const latestEventsSql = `SELECT request_id, index, type FROM (
+    SELECT DISTINCT ON (request_id) request_id, index, type, attempt, project_id, consumers FROM rollout_events
+    WHERE project_id = ANY ($1::text[] || $4::text[]) ORDER BY request_id, index DESC
+  ) AS latest WHERE attempt < $2 AND ${concernsProjectsSql} ORDER BY attempt DESC LIMIT $3`;
+
+/**
+ * The server publishes a rollout, so its `finished` event has no actor. If a user has skipped the remaining stages, only
+ * the audit log names them. The summaries of released commands never change, and start with the name of the API token
+ * if one was used.
+ */
+const finisherSql = String.raw`SELECT audit.actor_id FROM audit_records AS audit
+  WHERE event.type = 'finished' AND audit.command = 'rollout.control@1' AND audit.index BETWEEN event.attempt AND event.index
+    AND audit.subject_id = $1 AND audit.outcome = 'applied'
+    AND audit.summary ~ '^(with token "([^"\\]|\\.)*": )?finish '
+  ORDER BY audit.index LIMIT 1`;
+
+const eventsSql = `SELECT index, type, at, coalesce(actor_id, (${finisherSql})) AS actor_id,
+  attempt, stage, reason FROM rollout_events AS event WHERE request_id = $1 ORDER BY index DESC LIMIT ${maxListedEvents}`;
+
+interface EventRow extends Pick<RolloutEventEntity, 'type' | 'stage' | 'reason'> {
+  readonly index: string;
+  readonly attempt: string;
+  readonly at: Date;
+  readonly actor_id: string | null;
+}
+
+/** Describes rollouts. For an active one, every node computes the same verdict as the leader. */
+@Injectable()
+export class RolloutReader {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+    private readonly survey: RolloutSurvey,
+    private readonly evidence: EvidenceReader,
+    private readonly superseded: SupersededRollouts,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+  ) {}
+
+  async list(
+    { projectId, environments, shared, only, limit, cursor }: ListRolloutsQuery,
+    context: RequestContext,
+  ): Promise<Page<RolloutSummaryDto>> {
+    const { state, appliedIndex } = this.consensus;
+    const family =
+      projectId !== undefined && environments === 'true' ? requireVisibleFamily(state, context, projectId) : undefined;
+    if (projectId !== undefined && !family)
+      this.consensus.checkPermission(projectRole('viewer'), context, { projectId });
+    const visible =
+      projectId === undefined
+        ? (projectsVisibleTo(state, context) ?? Array.from(state.of(projects).all(), ({ id }) => id))
+        : (family ?? [projectId]);
+    const projectIds = new Set([...visible].filter((id) => state.of(projects).get(id)));
+    const ownerIds = shared === 'true' ? ownersLinkedBy(state, [...projectIds]) : [];
+    const isListed = (row: Rollout): boolean =>
+      projectIds.has(row.projectId) || (ownerIds.includes(row.projectId) && hasConsumerIn(row, projectIds));
+    const canSee = (id: string): boolean => projectIds.has(id) || isVisible(state, context, id);
+    const below = cursor === undefined ? Number.MAX_SAFE_INTEGER : Number(decodeCursor(cursor, 1)[0]);
+    if (!Number.isSafeInteger(below)) rejectCursor();
+    const rows: readonly Rollout[] = only
+      ? await this.#withoutSuperseded(
+          [...state.of(rollouts).all()].filter(
+            (row) =>
+              (isActive(row) || (only === 'unfinished' && row.state === 'halted')) &&
+              isListed(row) &&
+              row.attempt < below,
+          ),
+          context,
+        )
+      : await this.history.at(appliedIndex, context.deadline, async (transaction) => {
+          const keys = await transaction.query<
+            { request_id: string; index: string; type: RolloutEventEntity['type'] }[]
+          >(latestEventsSql, [[...projectIds], below, limit + 1, ownerIds]);
+          const where = keys.map(({ request_id: requestId, index, type }) => ({
+            requestId,
+            index: Number(index),
+            type,
+          }));
+          return where.length === 0 ? [] : transaction.findBy(RolloutEventEntity, where);
+        });
+    return toPage(
+      rows.toSorted((a, b) => b.attempt - a.attempt),
+      { limit, maxBytes: this.settings.maxResponseBytes },
+      (row) => {
+        const current = (isActive(row) && activeRolloutOf(state, row.requestId)) || row;
+        return this.#toSummary(current, viewOf(state, row, canSee), context);
+      },
+      ({ attempt }) => [attempt],
+    );
+  }
+
+  async #withoutSuperseded(rows: readonly Rollout[], { deadline }: RequestContext): Promise<readonly Rollout[]> {
+    const superseded = await this.superseded.findAmong(
+      rows.map(({ requestId }) => requestId),
+      deadline,
+    );
+    return rows.filter(({ requestId }) => !superseded.has(requestId));
+  }
+
+  async get(requestId: string, context: RequestContext, { withSeries = false } = {}): Promise<RolloutDto> {
+    const { state, appliedIndex } = this.consensus;
+    const current = state.of(rollouts).get(requestId);
+    const { last, eventRows } = await this.history.at(appliedIndex, context.deadline, async (transaction) => ({
+      last:
+        current ?? (await transaction.findOne(RolloutEventEntity, { where: { requestId }, order: { index: 'DESC' } })),
+      eventRows: await transaction.query<EventRow[]>(eventsSql, [requestId]),
+    }));
+    const rollout: Rollout = last ?? reject('rollout-not-found');
+    const view = findView(this.consensus.state, context, rollout) ?? reject('rollout-not-found');
+    const { projectId, attempt } = rollout;
+    const events = eventRows.toReversed().map(({ index, type, at, actor_id: actorId, stage, reason }) => ({
+      index: Number(index),
+      type,
+      at: at.toISOString(),
+      actorId,
+      actorName: actorName(state, context, actorId, [projectId]),
+      stage,
+      reason: showReason(view, reason),
+    }));
+    const [details, evidence] = await Promise.all([
+      isActive(rollout) ? this.#describeActive(rollout, view) : describeEnded(rollout, view),
+      this.evidence.describe(rollout, view, context.deadline, withSeries),
+    ]);
+    const apps = appsOf(rollout).filter(({ app }) => view.showsApp(app));
+    const earlierHalt = eventRows.find((event) => event.type === 'halted' && Number(event.attempt) < attempt);
+    return {
+      ...this.#toSummary(rollout, view, context),
+      ...details,
+      ...evidence,
+      untried: rollout.state === 'finished' ? describeUntried(apps, view.consumers) : [],
+      untested: rollout.state === 'finished' ? describeUntested(apps, rollout) : null,
+      reasonQuotesInstance: quotesInstance(showReason(view, rollout.reason), apps, view.keys),
+      earlierReason: showReason(view, earlierHalt?.reason ?? null),
+      events,
+    };
+  }
+
+  #toSummary(rollout: Rollout, view: RolloutView, context: RequestContext): RolloutSummaryDto {
+    const { state } = this.consensus;
+    const { requestId, projectId, title, stage, reason, isUnstaged, startedAt, startedBy, stageStartedAt } = rollout;
+    const mayControl = isActive(rollout) && hasRequiredRoles(state, context, [{ projectId, role: 'editor' }]);
+    return {
+      requestId,
+      projectId,
+      owner: view.owner,
+      title: showTitle(view, title),
+      keys: view.keys,
+      state: publicStateOf(rollout),
+      stage,
+      stages: stagesOf(rollout) ?? [],
+      ignore: ignoredSignalsOf(rollout),
+      requireWork: isWorkRequired(rollout, appsOf(rollout)),
+      stageStartedAt,
+      stageEndsAt: new Date(stageEndOf(rollout)).toISOString(),
+      reason: showReason(view, reason),
+      unstaged: isUnstaged,
+      startedAt,
+      startedBy,
+      startedByName: actorName(state, context, startedBy, [projectId]),
+      endedAt: isActive(rollout) ? null : rollout.stateChangedAt,
+      actions: mayControl ? [rollout.state === 'paused' ? 'resume' : 'pause', 'halt', 'finish'] : [],
+    };
+  }
+
+  async #describeActive(rollout: Rollout, view: RolloutView): Promise<Details> {
+    const [survey, audience] = await Promise.all([
+      this.survey.survey(rollout),
+      this.survey.audienceOf(configsOf(rollout), { withPolling: true }),
+    ]);
+    const progress = progressOf(rollout);
+    const { outcome } = judge(progress, survey, survey.scorecards);
+    const obstacle = outcome.kind === 'wait' ? outcome : undefined;
+    const failingApps = findSuspicious(survey.scorecards, progress).map(({ app }) => app);
+    const instances = listInstances(progress, survey, audience.participants, new Set(failingApps));
+    const bystanders = audience.bystanders.filter(({ app }) => view.showsApp(app));
+    const namesNoApp = obstacle?.cause === 'time' || obstacle?.cause === 'pause';
+    return {
+      waitingFor: namesNoApp ? obstacle.waitingFor : showReason(view, obstacle?.waitingFor ?? null),
+      waitingCause: obstacle?.cause ?? null,
+      haltsAt: obstacle?.haltsAt === undefined ? null : new Date(obstacle.haltsAt).toISOString(),
+      apps: groupByApp(instances, rollout, view),
+      bystanders: bystanders
+        .slice(0, maxListedInstances)
+        .map(({ app, instance }) => ({ ...locateApp(view.consumers, app), instance })),
+      bystanderCount: bystanders.length,
+      checks: visibleChecksOf(rollout, view).map((check) => {
+        const { sentQuery = null, results = [] } = survey.checks.find(({ name }) => name === check.name) ?? {};
+        return { ...check, sentQuery, results };
+      }),
+    };
+  }
+}
+
+type StatedInstance = InstanceName & { readonly state: InstanceState };
+
+function quotesInstance(reason: string | null, apps: readonly AppProgress[], keys: readonly string[]): boolean {
+  const rejecting = apps.flatMap(({ app, picked }) =>
+    picked.filter(({ hasRejected }) => hasRejected).map(({ instance }) => ({ app, instance })),
+  );
+  const isWithheld = (holder: InstanceName): boolean =>
+    listWithheldReasons(keys).some((text) => reason === describeRejection(holder, text));
+  return rejecting.length > 0 && !rejecting.some(isWithheld);
+}
+
+/** A query can name the holders of all consumers. */
+const visibleChecksOf = (rollout: Rollout, { owner }: RolloutView) => (owner === undefined ? checksOf(rollout) : []);
+
+function listInstances(
+  rollout: Progress,
+  { processes, now }: Evidence,
+  participants: readonly InstanceName[],
+  failingApps: ReadonlySet<string>,
+): readonly StatedInstance[] {
+  const byInstance = groupBy(processes, instanceKeyOf);
+  const holders = rollout.apps.flatMap(({ app, picked }) =>
+    picked
+      .filter(({ leftAt }) => leftAt === undefined)
+      .map((entry): StatedInstance => {
+        const name = { app, instance: entry.instance };
+        const state = stateOf(entry, byInstance.get(instanceKeyOf(name)) ?? [], now);
+        return { ...name, state: state === 'healthy' && failingApps.has(app) ? 'candidate' : state };
+      }),
+  );
+  const [roleOf, picked] = [rolesOf(rollout), new Set(holders.map(instanceKeyOf))];
+  const others = participants
+    .filter((name) => !picked.has(instanceKeyOf(name)))
+    .map((name): StatedInstance => ({ ...name, state: holdsChange(roleOf(name)) ? 'candidate' : 'value' }));
+  return [...holders, ...others];
+}
+
+/** One hung process makes the instance silent, even if its other processes report. */
+function stateOf({ lostAt }: PickedInstance, processes: readonly ObservedProcess[], now: number): InstanceState {
+  const connected = processes.filter(({ isConnected }) => isConnected);
+  if (connected.length === 0) return lostAt === undefined ? 'candidate' : 'silent';
+  if (!connected.every((process) => process.hasLeft || isLive(process, now))) return 'silent';
+  return connected.every((process) => reportOf(process)?.status === 'healthy') ? 'healthy' : 'candidate';
+}
+
+/** Lists the former holders, because programs that copied a candidate need a restart after a halt. */
+function describeEnded(rollout: Rollout, view: RolloutView): Details {
+  const former = appsOf(rollout).flatMap(({ app, picked }) =>
+    picked.map(({ instance, hasRejected, lostAt }): StatedInstance => ({
+      app,
+      instance,
+      state: hasRejected ? 'rejected' : lostAt === undefined ? 'former' : 'silent',
+    })),
+  );
+  const checks = visibleChecksOf(rollout, view).map((check) => ({ ...check, sentQuery: null, results: [] }));
+  return {
+    waitingFor: null,
+    waitingCause: null,
+    haltsAt: null,
+    apps: groupByApp(former, rollout, view),
+    bystanders: [],
+    bystanderCount: 0,
+    checks,
+  };
+}
+
+function groupByApp(all: readonly StatedInstance[], rollout: Rollout, view: RolloutView): readonly RolloutAppDto[] {
+  const { projectId } = rollout;
+  const jvmApps = new Set(appsOf(rollout).flatMap(({ app, isJvm }) => (isJvm ? app : [])));
+  const byApp = groupBy(all, ({ app }) => app);
+  const byUrgency = (a: StatedInstance, b: StatedInstance): number =>
+    instanceStates.indexOf(a.state) - instanceStates.indexOf(b.state) || byName(a, b);
+  return [...byApp.keys()]
+    .filter(view.showsApp)
+    .sort()
+    .map((app) => {
+      const entries: StatedInstance[] = byApp.get(app) ?? [];
+      const listed = entries.sort(byUrgency).slice(0, maxListedInstances).sort(byName);
+      return {
+        projectId,
+        ...locateApp(view.consumers, app),
+        total: entries.length,
+        holders: entries.filter(({ state }) => state !== 'value').length,
+        instances: listed.map(({ instance, state }) => ({ instance, state })),
+        ...(jvmApps.has(app) && { mayKeepAddedFields: true }),
+      };
+    });
+}
+
+const byName = (a: InstanceName, b: InstanceName): number => (a.instance < b.instance ? -1 : 1);
