@@ -1,5 +1,4 @@
-import { connect } from 'node:net';
-import type { Socket } from 'node:net';
+import { connect, type Socket } from 'node:net';
 
 /** Shared by all sockets. With a buffer and a stream each, the clients would use as many resources as the servers. */
 const readBuffer = Buffer.alloc(64 * 1024);

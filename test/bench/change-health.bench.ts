@@ -5,10 +5,8 @@ import type { ActivityDto } from '../../apps/server/src/views/activity/activity.
 import { eventually } from '../support/common/eventually';
 import { BenchCluster } from './bench-cluster';
 import { createBenchDirectory } from './bench-directory';
-import { openInstances, watchedKey, write } from './health-instances';
-import type { Instance } from './health-instances';
-import { prepareTarget } from './http-target';
-import type { Target } from './http-target';
+import { type Instance, openInstances, watchedKey, write } from './health-instances';
+import { prepareTarget, type Target } from './http-target';
 import { median, printTable, quantilesOf } from './load-run';
 import { call, coresDuring, totalOf } from './report-load';
 

@@ -5,8 +5,7 @@ import { createBenchDirectory } from './bench-directory';
 import { EtcdCluster } from './etcd-cluster';
 import { connections, HttpLoads } from './http-loads';
 import { prepareTarget } from './http-target';
-import type { LoadStats } from './load-run';
-import { printStats, quantilesOf } from './load-run';
+import { type LoadStats, printStats, quantilesOf } from './load-run';
 import { BenchCluster } from './bench-cluster';
 
 /**

@@ -6,8 +6,7 @@ import { createBenchDirectory } from './bench-directory';
 import { descendantsOf } from './cpu-time';
 import { connections, HttpLoads } from './http-loads';
 import { prepareTarget } from './http-target';
-import type { LoadStats } from './load-run';
-import { printStats, printTable, quantilesOf } from './load-run';
+import { type LoadStats, printStats, printTable, quantilesOf } from './load-run';
 import { BenchCluster } from './bench-cluster';
 import { memoryMb } from './process-memory';
 

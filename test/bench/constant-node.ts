@@ -1,5 +1,4 @@
-import { ConfigsService } from '../../apps/server/src/content/configs/configs.service';
-import type { ConfigResponse } from '../../apps/server/src/content/configs/configs.service';
+import { type ConfigResponse, ConfigsService } from '../../apps/server/src/content/configs/configs.service';
 
 /**
  * The full server, except that a config update returns a constant. The request still passes through Nest with

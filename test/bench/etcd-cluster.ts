@@ -1,13 +1,11 @@
-import type { ChildProcess } from 'node:child_process';
-import { spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { eventually } from '../support/common/eventually';
 import { freePort } from '../support/common/free-port';
 import { connections } from './http-loads';
 import { sampleConfig, json } from './http-target';
-import type { LoadStats } from './load-run';
-import { runLoad } from './load-run';
+import { type LoadStats, runLoad } from './load-run';
 
 const startTimeoutMs = 20_000;
 

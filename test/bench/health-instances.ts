@@ -5,8 +5,7 @@ import { reportMs } from '../../apps/server/src/safety/change-health/rule/window
 import type { HealthEventDto } from '../../apps/server/src/delivery/read/watch/watch-events.dto';
 import { replyText, send } from '../cluster/clients/request';
 import { connectBare, openClients } from './bare-clients';
-import { sampleConfig } from './http-target';
-import type { Target } from './http-target';
+import { sampleConfig, type Target } from './http-target';
 import { call, goodWork } from './report-load';
 
 export const watchedKey = 'config-0';

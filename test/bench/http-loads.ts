@@ -1,8 +1,6 @@
 import type autocannon from 'autocannon';
-import type { Target } from './http-target';
-import { sampleConfig, json } from './http-target';
-import type { LoadStats } from './load-run';
-import { runLoad } from './load-run';
+import { json, sampleConfig, type Target } from './http-target';
+import { type LoadStats, runLoad } from './load-run';
 
 type Request = autocannon.Request;
 

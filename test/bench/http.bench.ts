@@ -3,8 +3,7 @@ import { NodeProcess } from '../support/node/node-process';
 import { createBenchDirectory } from './bench-directory';
 import { connections, HttpLoads } from './http-loads';
 import { password, prepareTarget } from './http-target';
-import type { LoadStats } from './load-run';
-import { runLoad, printStats, median } from './load-run';
+import { type LoadStats, median, printStats, runLoad } from './load-run';
 import { captureResponse, startRawServer } from './raw-baseline';
 
 /**

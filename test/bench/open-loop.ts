@@ -1,10 +1,8 @@
 import { once } from 'node:events';
-import type { Socket } from 'node:net';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 import { quantilesOf } from './load-run';
-import type { ReadStats, ReadLoad } from './read-load';
-import { totalCpuTime } from './read-load';
+import { type ReadLoad, type ReadStats, totalCpuTime } from './read-load';
 
 /** Responses during the warm-up are not counted. */
 const warmUpMs = 1_000;

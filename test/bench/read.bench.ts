@@ -5,10 +5,8 @@ import { parseArgs } from 'node:util';
 import { EtcdCluster } from './etcd-cluster';
 import { printTable, quantilesOf } from './load-run';
 import { openLoop } from './open-loop';
-import type { ReadStats, ReadLoad } from './read-load';
-import { closedLoop, generator } from './read-load';
-import type { ReadServers, Size } from './read-servers';
-import { serverGroups, loadNames, sizes } from './read-servers';
+import { closedLoop, generator, type ReadLoad, type ReadStats } from './read-load';
+import { loadNames, type ReadServers, serverGroups, type Size, sizes } from './read-servers';
 
 /**
  * Benchmarks HTTP reads with everything enabled, interleaved in one run: this server on one and on three nodes, raw

@@ -2,8 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { NodeProcess } from '../support/node/node-process';
-import type { CommandExit } from '../support/node/operator-command';
-import { OperatorCommand } from '../support/node/operator-command';
+import { type CommandExit, OperatorCommand } from '../support/node/operator-command';
 import { createRaftMember, peersOf, prepareNode, type RaftMember, raftVariablesOf, type Variables } from './bench-node';
 import { password } from './http-target';
 

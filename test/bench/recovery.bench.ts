@@ -7,8 +7,7 @@ import { performance } from 'node:perf_hooks';
 import { describeReason, withoutMounts } from '../support/runner/skip-reasons';
 import { OperatorCommand } from '../support/node/operator-command';
 import { password } from './http-target';
-import type { RecoveryNode } from './recovery-nodes';
-import { RecoveryCluster, secondsUntil } from './recovery-nodes';
+import { RecoveryCluster, type RecoveryNode, secondsUntil } from './recovery-nodes';
 
 /**
  * Measures the recovery time for each disaster in docs/operate/backup.md by causing it. Uses three nodes, each with its

@@ -4,12 +4,10 @@
  * npm run bench -- remote-replica [ROUNDS=10] [ROUND_TRIP_MS=80]
  */
 import { setTimeout as wait } from 'node:timers/promises';
-import type { NodeResponse, Reply } from '../cluster/clients/request';
-import { indexOf, replyText, send } from '../cluster/clients/request';
+import { indexOf, type NodeResponse, type Reply, replyText, send } from '../cluster/clients/request';
 import { createProject } from '../cluster/clients/workload';
 import type { ClusterNode } from '../cluster/processes/cluster-node';
-import type { ClusterOfProcesses } from '../cluster/processes/cluster-of-processes';
-import { withCluster } from '../cluster/processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from '../cluster/processes/cluster-of-processes';
 import { startRemoteReplica } from '../cluster/processes/remote-replica';
 import { EventStream } from '../support/delivery/event-stream';
 import { releaseTestServer, useTestServer as startTestServer } from '../support/postgres/postgres-server';

@@ -15,8 +15,10 @@ import { LogClock } from '../../apps/server/src/storage/consensus/log/log-clock'
 import { createApp } from '../../apps/server/src/node/app/create-app';
 import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
 import { hashApiKey } from '../../apps/server/src/access/projects/api-key';
-import { setRetention } from '../../apps/server/src/changes/retention/commands/set-retention.command';
-import type { SetRetention } from '../../apps/server/src/changes/retention/commands/set-retention.command';
+import {
+  setRetention,
+  type SetRetention,
+} from '../../apps/server/src/changes/retention/commands/set-retention.command';
 import { HistoryPruner } from '../../apps/server/src/changes/retention/history-pruner';
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
 import { users } from '../../apps/server/src/access/users/users.table';

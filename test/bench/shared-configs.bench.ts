@@ -9,10 +9,8 @@ import { openClients, rawRequest, Watcher } from './bare-clients';
 import { BenchCluster } from './bench-cluster';
 import { createBenchDirectory } from './bench-directory';
 import { connections, HttpLoads } from './http-loads';
-import { call, password, prepareTarget } from './http-target';
-import type { Target } from './http-target';
-import { median, printTable, quantilesOf } from './load-run';
-import type { LoadStats } from './load-run';
+import { call, password, prepareTarget, type Target } from './http-target';
+import { type LoadStats, median, printTable, quantilesOf } from './load-run';
 
 /**
  * Measures what shared configs cost. The compared cases take turns, which cancels a drift of the machine.

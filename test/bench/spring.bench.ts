@@ -4,16 +4,14 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { effectiveProperties } from '@config-guardian/protocols';
-import type { SpringEnvironment } from '@config-guardian/protocols';
+import { effectiveProperties, type SpringEnvironment } from '@config-guardian/protocols';
 import { stringify } from 'yaml';
 import { startSpringConfigServer } from '../interop/tools/spring-config-server';
 import { NodeProcess } from '../support/node/node-process';
 import { createBenchDirectory } from './bench-directory';
 import { password, prepareTarget, sampleConfig } from './http-target';
 import { printTable, median } from './load-run';
-import type { ReadLoad, ReadStats } from './read-load';
-import { closedLoop, generator } from './read-load';
+import { closedLoop, generator, type ReadLoad, type ReadStats } from './read-load';
 
 /**
  * Compares one node with Spring Cloud Config Server on its git and native backends, with the same configs and request,

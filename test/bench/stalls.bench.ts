@@ -11,8 +11,7 @@ import {
 import { RawClient } from '../support/limits/raw-client';
 import { BenchCluster } from './bench-cluster';
 import { createBenchDirectory } from './bench-directory';
-import { checkedContents } from './checked-writes';
-import type { ContentAt } from './checked-writes';
+import { checkedContents, type ContentAt } from './checked-writes';
 import { HealthProbe } from './health-probe';
 import { password } from './http-target';
 import { median, printTable } from './load-run';

@@ -4,8 +4,7 @@ import { NodeProcess } from '../support/node/node-process';
 import { createBenchDirectory } from './bench-directory';
 import { call, password } from './http-target';
 import { median, printTable } from './load-run';
-import type { RoleKind } from './role-checks';
-import { prepareRoleChecks } from './role-checks';
+import { prepareRoleChecks, type RoleKind } from './role-checks';
 
 /**
  * Compares what a member's Home and a permission check cost with team roles and with direct roles. Each kind has a

@@ -4,8 +4,7 @@ import { OtlpReceiver } from '../support/node/otlp-receiver';
 import { createBenchDirectory } from './bench-directory';
 import { connections, HttpLoads } from './http-loads';
 import { password, prepareTarget } from './http-target';
-import type { LoadStats } from './load-run';
-import { printStats, median } from './load-run';
+import { type LoadStats, median, printStats } from './load-run';
 
 /**
  * Measures the overhead of telemetry with two nodes, alternating in one run. One writes logs and exports traces (1%

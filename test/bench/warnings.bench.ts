@@ -3,8 +3,7 @@ import { buildRelease, previousRelease as release } from '../cluster/builds/rele
 import { NodeProcess } from '../support/node/node-process';
 import { createBenchDirectory } from './bench-directory';
 import { HttpLoads, connections } from './http-loads';
-import { call, json, password, prepareTarget, sampleConfig } from './http-target';
-import type { Target } from './http-target';
+import { call, json, password, prepareTarget, sampleConfig, type Target } from './http-target';
 import { median, quantilesOf } from './load-run';
 
 /**

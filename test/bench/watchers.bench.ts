@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { forceGc, forcedGcOptions, residentKb } from '../support/common/forced-gc';
 import { NodeProcess } from '../support/node/node-process';
-import type { Target } from './http-target';
-import { password, prepareTarget } from './http-target';
+import { password, prepareTarget, type Target } from './http-target';
 import { openClients, rawRequest, Watcher } from './bare-clients';
 import { createBenchDirectory } from './bench-directory';
 

@@ -3,8 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { NodeProcess } from '../support/node/node-process';
 import { WebhookReceiver } from '../support/delivery/webhook-receiver';
 import { createBenchDirectory } from './bench-directory';
-import type { Target } from './http-target';
-import { sampleConfig, json, password, prepareTarget } from './http-target';
+import { json, password, prepareTarget, sampleConfig, type Target } from './http-target';
 import { printTable, quantilesOf } from './load-run';
 
 /**

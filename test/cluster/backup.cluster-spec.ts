@@ -3,8 +3,7 @@ import { takeBackup, restoreBackup } from './clients/backups';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 
 async function contentsOf(cluster: ClusterOfProcesses, projectId: string): Promise<unknown> {

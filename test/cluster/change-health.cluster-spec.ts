@@ -1,6 +1,5 @@
 import { counterPeriods } from '../../apps/server/src/safety/change-health/rule/window.rules';
-import { connectWithRuntime, systemRuntime } from '../../libs/client/src/connect';
-import type { connect } from '../../libs/client/src/connect';
+import { type connect, connectWithRuntime, systemRuntime } from '../../libs/client/src/connect';
 import { SimulatedClock } from '../../libs/client/test/simulated-clock';
 import { eventually } from '../support/common/eventually';
 import { WebhookReceiver } from '../support/delivery/webhook-receiver';

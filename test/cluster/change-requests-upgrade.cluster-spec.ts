@@ -5,13 +5,17 @@ import { eventually } from '../support/common/eventually';
 import { fastDirectory } from '../support/postgres/postgres-directory';
 import { itUnless } from '../support/runner/skip-reasons';
 import { replace } from '../support/changes/value-changes';
-import type { ReleasedBuild } from './builds/released-build';
-import { buildRelease, previousRelease, releasedBuilds, withoutRelease } from './builds/released-build';
+import {
+  buildRelease,
+  previousRelease,
+  type ReleasedBuild,
+  releasedBuilds,
+  withoutRelease,
+} from './builds/released-build';
 import { readActivity, readEvents, readHistories } from './change-requests/config-history';
 import { ProtectedProject } from './change-requests/protected-project';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 
 const oldVersion = releasedBuilds[previousRelease].clusterVersion;
 /** This release stored the whole config to return to when a temporary change expires. */

@@ -3,8 +3,7 @@ import { eventually } from '../support/common/eventually';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 import { sampleBySeed } from './seed';
 

@@ -2,8 +2,7 @@ import { connect } from '../../libs/client/src';
 import { eventually } from '../support/common/eventually';
 import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses, ClusterOptions } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, type ClusterOptions, withCluster } from './processes/cluster-of-processes';
 import { SecretProject, untilKeyCheck } from './secrets/secret-project';
 import { sampleBySeed } from './seed';
 

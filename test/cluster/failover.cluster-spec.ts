@@ -1,9 +1,7 @@
 import { cpuStallTimeMs } from '../support/common/cpu-pressure';
-import { startWriters, stopAndVerify } from './clients/retrying-writer';
-import type { RetryingWriter } from './clients/retrying-writer';
+import { type RetryingWriter, startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 
 const kills = Number(process.env.CLUSTER_KILLS ?? 5);
 const maxFailoverMs = 2_500;

@@ -1,10 +1,8 @@
 import { eventually } from '../support/common/eventually';
 import type { Administrator } from './clients/administrator';
-import { codeOf, replyText } from './clients/request';
-import type { NodeResponse } from './clients/request';
+import { codeOf, type NodeResponse, replyText } from './clients/request';
 import type { ClusterNode } from './processes/cluster-node';
-import { withCluster } from './processes/cluster-of-processes';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import type { ClusterStatus } from './processes/cluster-status';
 
 async function send(

@@ -6,13 +6,11 @@ import { eventually } from '../support/common/eventually';
 import { OperatorCommand } from '../support/node/operator-command';
 import { fastDirectory } from '../support/postgres/postgres-directory';
 import { describeUnless } from '../support/runner/skip-reasons';
-import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
-import type { ReleasedBuild } from './builds/released-build';
+import { buildRelease, type ReleasedBuild, releasedBuilds, withoutRelease } from './builds/released-build';
 import { send } from './clients/request';
 import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
-import { withCluster } from './processes/cluster-of-processes';
-import type { ClusterOfProcesses, ClusterOptions } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, type ClusterOptions, withCluster } from './processes/cluster-of-processes';
 import { hangTimeoutMs } from './timeout';
 
 const upgradeStep = 'stop all nodes first';

@@ -3,10 +3,8 @@ import { Random } from '../sim/random';
 import { eventually } from '../support/common/eventually';
 import { createProject, Workload } from './clients/workload';
 import { Nemesis } from './nemesis/nemesis';
-import type { Fault } from './nemesis/schedule';
-import { schedule, formatScheduledFault } from './nemesis/schedule';
-import type { ClusterOfProcesses, ClusterOptions } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type Fault, formatScheduledFault, schedule } from './nemesis/schedule';
+import { type ClusterOfProcesses, type ClusterOptions, withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 import { countWorkerReads } from './processes/worker-reads';
 

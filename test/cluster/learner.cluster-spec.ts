@@ -5,8 +5,7 @@ import { RetryingReader } from './clients/retrying-reader';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import type { ClusterStatus } from './processes/cluster-status';
 
 /** Long enough to detect a promotion, because a joining voter is promoted within a second of catching up. */

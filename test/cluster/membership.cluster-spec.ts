@@ -1,13 +1,11 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { ClusterDto } from '../../apps/server/src/node/cluster/cluster.dto';
 import { eventually } from '../support/common/eventually';
-import type { RetryingWriter } from './clients/retrying-writer';
-import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { type RetryingWriter, startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import { replyText } from './clients/request';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import type { ClusterStatus } from './processes/cluster-status';
 import { membersOf } from './processes/members-of';
 import { storedRows } from './processes/stored-rows';

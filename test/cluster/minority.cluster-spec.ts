@@ -2,11 +2,9 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/common/eventually';
 import { cpuStallTimeMs } from '../support/common/cpu-pressure';
 import { createProject } from './clients/workload';
-import type { NodeResponse, Reply } from './clients/request';
-import { codeOf, indexOf, replyText } from './clients/request';
+import { codeOf, indexOf, type NodeResponse, type Reply, replyText } from './clients/request';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import { sampleBySeed } from './seed';
 
 /** The nodes' REQUEST_TIMEOUT, and the longest that a response may take. */

@@ -14,8 +14,7 @@ import {
 } from './builds/build-mutations';
 import { checkSnapshotReads } from './checker/snapshot-reads';
 import { createProject, Workload } from './clients/workload';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import { seed } from './seed';
 
 /** How long the old leader stays partitioned while a new one accepts writes. */

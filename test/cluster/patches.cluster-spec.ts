@@ -4,8 +4,7 @@ import { replyText } from './clients/request';
 import { createProject } from './clients/workload';
 import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import { sampleBySeed } from './seed';
 import { hangTimeoutMs } from './timeout';
 

@@ -4,8 +4,7 @@ import { downloadBackup, tablesContaining } from '../support/storage/stored-valu
 import { createProject } from './clients/workload';
 import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
-import { withCluster } from './processes/cluster-of-processes';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 import { sampleBySeed } from './seed';
 

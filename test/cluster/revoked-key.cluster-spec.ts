@@ -4,8 +4,7 @@ import type { TestedProject } from './clients/config-client';
 import { codeOf, isRetryable, replyText, send } from './clients/request';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import { countWorkerReads } from './processes/worker-reads';
 
 const timeoutMs = 10_000;

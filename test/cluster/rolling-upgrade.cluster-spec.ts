@@ -4,13 +4,11 @@ import { newestClusterVersion, release } from '../../apps/server/src/common/rele
 import { eventually } from '../support/common/eventually';
 import { fastDirectory } from '../support/postgres/postgres-directory';
 import { writeNextRelease } from './builds/next-release';
-import type { RetryingWriter } from './clients/retrying-writer';
-import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { type RetryingWriter, startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 
 type Order = (cluster: ClusterOfProcesses) => Promise<readonly ClusterNode[]>;
 const followersFirst: Order = async (cluster) => [...(await cluster.followers()), await cluster.leader()];

@@ -5,8 +5,7 @@ import { Worker } from 'node:worker_threads';
 import type { RolloutDto } from '../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import { eventually } from '../support/common/eventually';
 import { withReplicas } from './database-engine/with-replicas';
-import { withCluster } from './processes/cluster-of-processes';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import { StagedProject } from './rollouts/staged-project';
 
 const sdk = join(__dirname, '../../dist/libs/client/src/index.js');

@@ -10,8 +10,7 @@ import { withCluster } from './processes/cluster-of-processes';
 import { engines } from './rollouts/engines';
 import { key, startAgent, waitForVersion, withStagedProject } from './rollouts/mixed-builds';
 import type { StagedProject } from './rollouts/staged-project';
-import { WebApp } from './rollouts/web-app';
-import type { WebAppOptions } from './rollouts/web-app';
+import { WebApp, type WebAppOptions } from './rollouts/web-app';
 import { sampleBySeed } from './seed';
 import { hangTimeoutMs } from './timeout';
 

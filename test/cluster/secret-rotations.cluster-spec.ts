@@ -4,15 +4,13 @@ import { join } from 'node:path';
 import { waitForExit } from '../support/cli/command-line';
 import { eventually } from '../support/common/eventually';
 import { fastDirectory } from '../support/postgres/postgres-directory';
-import { RemoteWorld, logIn } from '../support/node/remote-world';
-import type { Session } from '../support/node/remote-world';
+import { logIn, RemoteWorld, type Session } from '../support/node/remote-world';
 import { describeUnless } from '../support/runner/skip-reasons';
 import { buildRelease, previousRelease as release, withoutRelease } from './builds/released-build';
 import { adminEmail, adminPassword } from './clients/administrator';
 import { takeBackup, restoreBackup } from './clients/backups';
 import { withReplicas } from './database-engine/with-replicas';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 
 type Work = (cluster: ClusterOfProcesses) => Promise<void>;
 

@@ -1,10 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { connect } from '../../libs/client/src';
-import type { LiveConfigs } from '../../libs/client/src';
+import { connect, type LiveConfigs } from '../../libs/client/src';
 import { eventually } from '../support/common/eventually';
 import { aConsumer } from '../support/delivery/linked-projects';
-import { logIn, RemoteWorld } from '../support/node/remote-world';
-import type { TestProject } from '../support/node/remote-world';
+import { logIn, RemoteWorld, type TestProject } from '../support/node/remote-world';
 import { adminEmail, adminPassword } from './clients/administrator';
 import { Rollout } from './clients/rollout';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';

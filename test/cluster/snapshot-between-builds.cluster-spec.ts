@@ -11,8 +11,7 @@ import { buildRelease, previousRelease, releasedBuilds, withoutRelease } from '.
 import { overflowLog } from './clients/overflow-log';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 
 const snapshotLogLine = 'replaced by a snapshot';

@@ -2,8 +2,7 @@ import { eventually } from '../support/common/eventually';
 import { codeOf } from './clients/request';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
-import { withCluster } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 
 /**
  * Changes a row on a stopped node and updates its hash to match, so that the node cannot notice on its own. A bit flip

@@ -9,8 +9,7 @@ import { overflowLog } from './clients/overflow-log';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
-import { withCluster } from './processes/cluster-of-processes';
-import type { ClusterOfProcesses } from './processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from './processes/cluster-of-processes';
 import { seed } from './seed';
 
 const faults = Number(process.env.CLUSTER_KILLS ?? 5);

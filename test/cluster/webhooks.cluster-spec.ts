@@ -1,8 +1,6 @@
 import { eventually } from '../support/common/eventually';
-import type { ReceivedDelivery } from '../support/delivery/webhook-receiver';
-import { verifyDelivery, WebhookReceiver } from '../support/delivery/webhook-receiver';
-import type { RetryingWriter } from './clients/retrying-writer';
-import { startWriters, stopAndVerify } from './clients/retrying-writer';
+import { type ReceivedDelivery, verifyDelivery, WebhookReceiver } from '../support/delivery/webhook-receiver';
+import { type RetryingWriter, startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import { withCluster } from './processes/cluster-of-processes';
 

@@ -3,18 +3,15 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Mutant } from '../sim/mutants';
-import { dayMutants } from './mutants';
-import type { DayMutant } from './mutants';
+import { type DayMutant, dayMutants } from './mutants';
 import { drawPlan } from './operator';
 import { checks, toleratedShares } from './oracle/finding';
 import { judgeDay } from './oracle/oracle';
 import { defaultMinutes, playDay } from './player';
-import { formatReport, isMet } from './report';
-import type { DayFinding } from './report';
+import { type DayFinding, formatReport, isMet } from './report';
 import { loadDays, saveDay } from './saved-days';
 import { traceDay } from './trace';
-import { setupNames } from './world';
-import type { OpenWorld, Plan } from './world';
+import { type OpenWorld, type Plan, setupNames } from './world';
 
 const maxMutantDays = 60;
 

@@ -3,8 +3,18 @@
 import { Random } from '../sim/random';
 import { countsRequests, hasAgent, takesTurns } from './history';
 import type { Situation } from './situation';
-import { maxManualStartDelayMs, requiredStages, setupNames } from './world';
-import type { Action, ConfigKey, Effect, Plan, Publish, SetupName, Stage } from './world';
+import {
+  type Action,
+  type ConfigKey,
+  type Effect,
+  maxManualStartDelayMs,
+  type Plan,
+  type Publish,
+  requiredStages,
+  type SetupName,
+  setupNames,
+  type Stage,
+} from './world';
 
 const maxInstances = 8;
 /** The operator waits this long for a rollout of the culprit's config, and then overwrites that config. */

@@ -1,7 +1,6 @@
 import { groupBy } from '../../apps/server/src/common/group-by';
 import { formatSeconds, formatTime } from './history';
-import { checks, toleratedShares } from './oracle/finding';
-import type { Check, Finding } from './oracle/finding';
+import { type Check, checks, type Finding, toleratedShares } from './oracle/finding';
 import type { Plan } from './world';
 
 export type DayFinding = Finding & Pick<Plan, 'seed' | 'setup'>;

@@ -1,16 +1,15 @@
-import { takesTurns } from './history';
-import type { Step } from './history';
-import { configKeys } from './world';
-import type {
-  ConfigKey,
-  EditName,
-  Edits,
-  InstanceEvent,
-  Observation,
-  Plan,
-  Publish,
-  Sicken,
-  Statements,
+import { type Step, takesTurns } from './history';
+import {
+  type ConfigKey,
+  configKeys,
+  type EditName,
+  type Edits,
+  type InstanceEvent,
+  type Observation,
+  type Plan,
+  type Publish,
+  type Sicken,
+  type Statements,
 } from './world';
 
 /** The operator's knowledge of the app: from its own actions, the product's statements and the complaints of users. */

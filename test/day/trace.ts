@@ -1,6 +1,5 @@
 import { groupBy } from '../../apps/server/src/common/group-by';
-import { formatSeconds, formatTime } from './history';
-import type { History, Step } from './history';
+import { formatSeconds, formatTime, type History, type Step } from './history';
 import type { Finding } from './oracle/finding';
 import type { Action, InstanceEvent, Observation, Statements } from './world';
 

@@ -4,8 +4,7 @@ import { deleteAndPurge } from '../support/changes/purged-projects';
 import { replace, ValueChanges } from '../support/changes/value-changes';
 import { CommandLine, like } from '../support/cli/command-line';
 import { expectProblem } from '../support/http/problem';
-import { aWorld, unique } from '../support/node/world';
-import type { TestProject, TestSchema, World } from '../support/node/world';
+import { aWorld, type TestProject, type TestSchema, unique, type World } from '../support/node/world';
 import { queryOnce } from '../support/postgres/postgres-directory';
 import { downloadBackup, tablesContaining } from '../support/storage/stored-values';
 

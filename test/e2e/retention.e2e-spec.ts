@@ -5,8 +5,7 @@ import { queryOnce } from '../support/postgres/postgres-directory';
 import { expectProblem } from '../support/http/problem';
 import { downloadBackup, tablesContaining } from '../support/storage/stored-values';
 import { replace, ValueChanges } from '../support/changes/value-changes';
-import { aWorld, unique } from '../support/node/world';
-import type { TestSchema, World } from '../support/node/world';
+import { aWorld, type TestSchema, unique, type World } from '../support/node/world';
 
 let world: World;
 let schema: TestSchema;

@@ -3,8 +3,7 @@ import { ConsensusNode } from '../../apps/server/src/storage/consensus/consensus
 import { SsoSetup } from '../support/access/sso-setup';
 import { PlainBrowser } from '../support/access/plain-browser';
 import { expectProblem } from '../support/http/problem';
-import type { World } from '../support/node/world';
-import { aWorld } from '../support/node/world';
+import { aWorld, type World } from '../support/node/world';
 
 let sso: SsoSetup;
 let world: World;

@@ -1,8 +1,7 @@
 import { freezeLogClock, inMinutes, skipMinutes } from '../support/common/frozen-clock';
 import { expectProblem } from '../support/http/problem';
 import { replace, ValueChanges } from '../support/changes/value-changes';
-import { aWorld } from '../support/node/world';
-import type { TestProject, TestSchema, World } from '../support/node/world';
+import { aWorld, type TestProject, type TestSchema, type World } from '../support/node/world';
 
 let world: World;
 let anySchema: TestSchema;

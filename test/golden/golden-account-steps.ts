@@ -5,8 +5,7 @@ import { setGroupsProblem } from '../../apps/server/src/access/sso/commands/set-
 import { setAccountName } from '../../apps/server/src/access/sso/commands/set-account-name.command';
 import { refuseAccount } from '../../apps/server/src/access/sso/commands/refuse-account.command';
 import { renewAccount } from '../../apps/server/src/access/sso/commands/renew-account.command';
-import type { SignIn } from '../../apps/server/src/access/sso/commands/sign-in.command';
-import { signIn } from '../../apps/server/src/access/sso/commands/sign-in.command';
+import { type SignIn, signIn } from '../../apps/server/src/access/sso/commands/sign-in.command';
 import { redeemLoginGrant } from '../../apps/server/src/access/cli-login/commands/redeem-login-grant.command';
 import { createEnvironment } from '../../apps/server/src/changes/environments/commands/create-environment.command';
 import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
@@ -15,8 +14,7 @@ import { updateProject } from '../../apps/server/src/access/projects/commands/up
 import { setGroupRole } from '../../apps/server/src/access/roles/commands/set-group-role.command';
 import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
 import { deleteUser } from '../../apps/server/src/access/users/commands/delete-user.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const issuer = 'https://login.example.com';
 const login = (familyId: string) => ({ familyId, tokenHash: `token of ${familyId}`, ttlMs: 60_000 });

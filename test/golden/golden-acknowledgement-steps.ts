@@ -3,8 +3,7 @@ import { grantRole } from '../../apps/server/src/access/roles/commands/grant-rol
 import { acknowledgeEmergencyV2 } from '../../apps/server/src/changes/change-requests/commands/acknowledge-emergency.command';
 import { setProtectionV2 } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
 import { applyChangeset } from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const approverByProject = { north: 'fay', south: 'erasable' };
 const protection = { approvals: 1, undoHours: 0, emergency: 'admin' } as const;

@@ -30,8 +30,7 @@ import { createProject } from '../../apps/server/src/access/projects/commands/cr
 import { deleteProject } from '../../apps/server/src/access/projects/commands/delete-project.command';
 import { grantRole } from '../../apps/server/src/access/roles/commands/grant-role.command';
 import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const people = (['cat', 'ann', 'ben'] as const).flatMap((userId): readonly GoldenStep[] => {
   const user = { userId, email: `${userId}@example.com`, name: null, passwordHash: '-', isAdmin: false };

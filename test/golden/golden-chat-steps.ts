@@ -1,8 +1,7 @@
 import { createWebhook, createWebhookV3 } from '../../apps/server/src/webhooks/commands/create-webhook.command';
 import { encryptWebhookUrls } from '../../apps/server/src/webhooks/commands/encrypt-webhook-urls.command';
 import { updateWebhook, updateWebhookV3 } from '../../apps/server/src/webhooks/commands/update-webhook.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const chat = { projectId: 'shop', webhookId: 'chat' };
 const fields = { url: 'https://chat.example.com/', description: null, events: ['request.opened'], secret: 'chat' };

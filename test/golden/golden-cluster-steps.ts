@@ -6,8 +6,7 @@ import { raiseVersion } from '../../apps/server/src/node/cluster/commands/raise-
 import { removeMember } from '../../apps/server/src/node/cluster/commands/remove-member.command';
 import { transferLeadership } from '../../apps/server/src/node/cluster/commands/transfer-leadership.command';
 import { succeedCluster } from '../../apps/server/src/storage/consensus/succession/succeed-cluster.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const node = (nodeId: string, incarnation = 'first') => ({
   nodeId,

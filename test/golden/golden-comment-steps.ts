@@ -1,7 +1,6 @@
 import { addComment } from '../../apps/server/src/changes/change-requests/comments/commands/add-comment.command';
 import { deleteComment } from '../../apps/server/src/changes/change-requests/comments/commands/delete-comment.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const scope = { requestId: 'east-and-west', projectIds: ['east'] };
 const deletion = { ...scope, commentIndex: 1, authorId: 'root', erase: false };

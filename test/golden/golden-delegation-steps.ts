@@ -9,8 +9,7 @@ import { setProtectionV2 } from '../../apps/server/src/changes/change-requests/c
 import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
 import { setDelegation } from '../../apps/server/src/content/delegation/commands/set-delegation.command';
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const projectId = 'delegated';
 const userId = 'developer';

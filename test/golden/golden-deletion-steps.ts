@@ -7,8 +7,7 @@ import { purgeProjectRows } from '../../apps/server/src/access/projects/commands
 import { removeProject } from '../../apps/server/src/access/projects/commands/remove-project.command';
 import { restoreProject } from '../../apps/server/src/access/projects/commands/restore-project.command';
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const hashes = (id: string) => ({ apiKeyHash: `key of ${id}`, apiKeyHint: 'Hint' });
 const project = (projectId: string, name = projectId) => ({ projectId, name, description: 'Ω', ...hashes(projectId) });

@@ -9,8 +9,7 @@ import { hardDeleteProject } from '../../apps/server/src/access/projects/command
 import { updateProject } from '../../apps/server/src/access/projects/commands/update-project.command';
 import { grantRole } from '../../apps/server/src/access/roles/commands/grant-role.command';
 import { revokeRole } from '../../apps/server/src/access/roles/commands/revoke-role.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const environment = (environmentId: string, name = environmentId, projectId = 'shop') => ({
   projectId,

@@ -6,8 +6,7 @@ import {
   createEnvironmentV2,
 } from '../../apps/server/src/changes/environments/commands/create-environment.command';
 import { setSafeguardsV2 } from '../../apps/server/src/safety/rollouts/commands/set-safeguards.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const projectId = 'inheriting';
 const identity = (name: string) => ({ name, description: null, apiKeyHash: `inheriting ${name}`, apiKeyHint: 'hint' });

@@ -2,12 +2,10 @@ import { createProject } from '../../apps/server/src/access/projects/commands/cr
 import { createAuditToken } from '../../apps/server/src/access/tokens/commands/create-audit-token.command';
 import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
 import { putSecret } from '../../apps/server/src/content/secrets/commands/put-secret.command';
-import { keepCopy } from '../../apps/server/src/content/shares/commands/keep-copy.command';
-import type { CopiedSecret } from '../../apps/server/src/content/shares/commands/keep-copy.command';
+import { type CopiedSecret, keepCopy } from '../../apps/server/src/content/shares/commands/keep-copy.command';
 import { linkConfig } from '../../apps/server/src/content/shares/commands/link-config.command';
 import { shareConfig } from '../../apps/server/src/content/shares/commands/share-config.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const [owner, projectId, key] = ['keep-owner', 'keep-consumer', 'kafka'];
 /** Beyond the end of the log, so a comparison or a validation is never stale. */

@@ -1,8 +1,7 @@
 import { createApiKey } from '../../apps/server/src/access/projects/commands/create-api-key.command';
 import { recordApiKeyUse } from '../../apps/server/src/access/projects/commands/record-api-key-use.command';
 import { revokeApiKey } from '../../apps/server/src/access/projects/commands/revoke-api-key.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const namedKey = (name: string) => ({ projectId: 'shop', name, configs: null, hash: `${name} key`, hint: 'hint' });
 const usesOn = (usedOn: string, ...hashes: readonly string[]) => ({ uses: hashes.map((hash) => ({ hash, usedOn })) });

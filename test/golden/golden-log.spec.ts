@@ -3,11 +3,17 @@ import { join } from 'node:path';
 import type { Feature } from '../../apps/server/src/storage/consensus/command.registry';
 import { commandName } from '../../apps/server/src/storage/consensus/command';
 import { encodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
-import { Rejected } from '../../apps/server/src/common/problems/rejected';
-import type { RejectionDetail } from '../../apps/server/src/common/problems/rejected';
+import { Rejected, type RejectionDetail } from '../../apps/server/src/common/problems/rejected';
 import { createRegistry } from '../support/node/every-feature';
-import type { GoldenEntry } from './golden-log';
-import { bytesOf, envelopeOf, goldenLines, isEntry, replayGolden, rewordableSince } from './golden-log';
+import {
+  bytesOf,
+  envelopeOf,
+  type GoldenEntry,
+  goldenLines,
+  isEntry,
+  replayGolden,
+  rewordableSince,
+} from './golden-log';
 import { goldenSteps } from './golden-steps';
 
 /** These commands cannot be rejected: for them, a missing row is not an error. */

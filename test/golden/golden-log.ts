@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Envelope } from '../../apps/server/src/storage/consensus/envelope';
-import { decodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
+import { decodeEnvelope, type Envelope } from '../../apps/server/src/storage/consensus/envelope';
 import type { Outcome } from '../../apps/server/src/storage/consensus/outcome-window';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { createRegistry } from '../support/node/every-feature';

@@ -6,8 +6,7 @@ import { createSchema } from '../../apps/server/src/content/schemas/commands/cre
 import { createSchemaCycle } from '../../apps/server/src/content/schemas/commands/create-schema-cycle.command';
 import { restoreSchema } from '../../apps/server/src/content/schemas/commands/restore-schema.command';
 import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const project = { projectId: 'bakery', name: 'bakery', description: null, apiKeyHash: 'dough', apiKeyHint: 'Hint' };
 const baker = {

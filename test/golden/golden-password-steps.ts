@@ -3,8 +3,7 @@ import {
   updateUserAndRevokeTokens,
 } from '../../apps/server/src/access/password-changes/commands/change-password-and-revoke-tokens.command';
 import { createToken } from '../../apps/server/src/access/tokens/commands/create-token.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const userId = 'erasable';
 const aToken = (name: string): GoldenStep =>

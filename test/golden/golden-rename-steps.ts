@@ -3,8 +3,7 @@ import { updateProjectV2 } from '../../apps/server/src/access/projects/commands/
 import { createManageToken } from '../../apps/server/src/access/tokens/commands/create-manage-token.command';
 import { setProtectionV2 } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
 import { createEnvironment } from '../../apps/server/src/changes/environments/commands/create-environment.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const [baseId, projectId] = ['renamed-base', 'renamed'];
 const identity = (name: string) => ({ name, description: null, apiKeyHash: `key of ${name}`, apiKeyHint: 'hint' });

@@ -15,8 +15,7 @@ import { deleteWebhook } from '../../apps/server/src/webhooks/commands/delete-we
 import { removeWebhook } from '../../apps/server/src/webhooks/commands/remove-webhook.command';
 import { restoreWebhook } from '../../apps/server/src/webhooks/commands/restore-webhook.command';
 import { testWebhook } from '../../apps/server/src/webhooks/commands/test-webhook.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 /** Step options for a day in February 2027, which is more than a day after all earlier entries. */
 const onFebruaryDay = (days: number) => ({ at: Date.UTC(2027, 1, days) });

@@ -5,8 +5,7 @@ import { createProject } from '../../apps/server/src/access/projects/commands/cr
 import { eraseVersions } from '../../apps/server/src/changes/retention/commands/erase-versions.command';
 import { pruneVersions } from '../../apps/server/src/changes/retention/commands/prune-versions.command';
 import { setRetention } from '../../apps/server/src/changes/retention/commands/set-retention.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const projectId = 'archive';
 const config = { projectId, key: 'job' };

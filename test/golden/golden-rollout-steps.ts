@@ -32,8 +32,10 @@ import {
   haltOnEvidence,
   updateRollout,
 } from '../../apps/server/src/safety/rollouts/commands/conduct-rollout.command';
-import { controlRollout } from '../../apps/server/src/safety/rollouts/commands/control-rollout.command';
-import type { RolloutAction } from '../../apps/server/src/safety/rollouts/commands/control-rollout.command';
+import {
+  controlRollout,
+  type RolloutAction,
+} from '../../apps/server/src/safety/rollouts/commands/control-rollout.command';
 import { recordTurns } from '../../apps/server/src/safety/turns/log/record-turns.command';
 import { recordWindow } from '../../apps/server/src/safety/change-health/log/record-window.command';
 import { storeEvidence } from '../../apps/server/src/safety/rollouts/commands/store-evidence.command';
@@ -42,8 +44,7 @@ import { startRollout } from '../../apps/server/src/safety/rollouts/commands/sta
 import { succeedClusterV2 } from '../../apps/server/src/safety/rollouts/commands/succeed-cluster.command';
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
 import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const projectId = 'fleet';
 const schemaId = 'fleet-list';

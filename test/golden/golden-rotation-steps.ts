@@ -24,8 +24,7 @@ import {
   finishRepeatedRotation,
   finishRotation,
 } from '../../apps/server/src/safety/rollouts/commands/roll-out-rotation.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const projectId = 'vault';
 const secret = { projectId, name: 'db' };

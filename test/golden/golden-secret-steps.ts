@@ -11,8 +11,7 @@ import {
   reencryptSecrets,
   reencryptSecretsAndKept,
 } from '../../apps/server/src/content/secret-values/commands/reencrypt-secrets.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const key = { apiKeyHash: 'key of vault', apiKeyHint: 'Hint' };
 const schema = {

@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { splitSummary } from '../../apps/server/src/common/problems/released-messages';
-import { auditCategories } from '../../apps/server/src/storage/audit/audit-categories';
-import type { AuditCategory } from '../../apps/server/src/storage/audit/audit-categories';
+import { auditCategories, type AuditCategory } from '../../apps/server/src/storage/audit/audit-categories';
 import { selectCommands } from '../../apps/server/src/storage/audit/audit-filter.rules';
 import { toAuditDto } from '../../apps/server/src/storage/audit/audit-record.presenter';
 import type { AuditDto } from '../../apps/server/src/storage/audit/audit.dto';
@@ -14,8 +13,7 @@ import { auditRecords } from '../../apps/server/src/storage/consensus/hashes/aud
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import type { AuditRecordEntity } from '../../apps/server/src/storage/consensus/tables/audit-record.entity';
 import { createRegistry } from '../support/node/every-feature';
-import type { GoldenEntry } from './golden-log';
-import { bytesOf, envelopeOf, goldenLines, isEntry } from './golden-log';
+import { bytesOf, envelopeOf, type GoldenEntry, goldenLines, isEntry } from './golden-log';
 
 // The golden log has IDs such as "ada", which look like names. The records here have UUIDs, as those of a real node do.
 const uuidsById = new Map<string, string>();

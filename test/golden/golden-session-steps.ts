@@ -2,8 +2,7 @@ import { beginSessionV2 } from '../../apps/server/src/access/auth/commands/begin
 import { grantLogin } from '../../apps/server/src/access/cli-login/commands/grant-login.command';
 import { redeemLoginGrantV2 } from '../../apps/server/src/access/cli-login/commands/redeem-login-grant.command';
 import { signInV2 } from '../../apps/server/src/access/sso/commands/sign-in.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const session = (familyId: string) => ({ familyId, tokenHash: `token of ${familyId}`, ttlMs: 60_000 });
 

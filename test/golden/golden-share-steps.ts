@@ -12,8 +12,7 @@ import { linkConfig } from '../../apps/server/src/content/shares/commands/link-c
 import { shareConfig } from '../../apps/server/src/content/shares/commands/share-config.command';
 import { unlinkConfig } from '../../apps/server/src/content/shares/commands/unlink-config.command';
 import { unshareConfig } from '../../apps/server/src/content/shares/commands/unshare-config.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const [owner, orders, billing] = ['shares-owner', 'shares-orders', 'shares-billing'] as const;
 const key = 'kafka';

@@ -2,8 +2,7 @@ import { deleteProjectV3 } from '../../apps/server/src/changes/change-requests/c
 import { openChangeRequest } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { restoreProjectV2 } from '../../apps/server/src/changes/change-requests/commands/restore-project.command';
 import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const projectIds = ['east', 'west'];
 const sharedRequest = {

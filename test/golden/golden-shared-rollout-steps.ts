@@ -13,8 +13,7 @@ import {
   startRotation,
 } from '../../apps/server/src/safety/rollouts/commands/roll-out-rotation.command';
 import { startRollout } from '../../apps/server/src/safety/rollouts/commands/start-rollout.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const owner = 'linked-owner';
 const [staying, unshared, deleted, late] = [

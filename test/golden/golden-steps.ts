@@ -66,8 +66,7 @@ import {
 import { sharedRequestSteps } from './golden-shared-request-steps';
 import { teamAndCopySteps } from './golden-team-steps';
 import { keyUseSteps } from './golden-key-use-steps';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 import { passwordChangeSteps } from './golden-password-steps';
 import { suspensionSteps } from './golden-suspension-steps';
 import { backupTokenSteps, tokenRevocationSteps, tokenSteps } from './golden-token-steps';

@@ -4,8 +4,7 @@ import { resumeAccount } from '../../apps/server/src/access/sso/commands/resume-
 import { suspendAccount } from '../../apps/server/src/access/sso/commands/suspend-account.command';
 import { unlinkUser } from '../../apps/server/src/access/users/commands/unlink-user.command';
 import { updateUser } from '../../apps/server/src/access/users/commands/update-user.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 /** This SSO user has no provider session left after the earlier steps. */
 const userId = 'id of kim';

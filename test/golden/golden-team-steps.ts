@@ -12,8 +12,7 @@ import { createEnvironment } from '../../apps/server/src/changes/environments/co
 import { createProjectLike } from '../../apps/server/src/changes/environments/commands/create-project-like.command';
 import { setDelegation } from '../../apps/server/src/content/delegation/commands/set-delegation.command';
 import { setSafeguardsV2 } from '../../apps/server/src/safety/rollouts/commands/set-safeguards.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const projectId = 'blueprint';
 const productionId = 'blueprint-production';

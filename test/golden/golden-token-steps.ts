@@ -7,8 +7,7 @@ import { createBackupToken } from '../../apps/server/src/access/tokens/commands/
 import { createToken } from '../../apps/server/src/access/tokens/commands/create-token.command';
 import { recordTokenUse } from '../../apps/server/src/access/tokens/commands/record-token-use.command';
 import { revokeToken, revokeTokenV1 } from '../../apps/server/src/access/tokens/commands/revoke-token.command';
-import { step } from './golden-step';
-import type { GoldenStep } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const token = (tokenId: string, ttlMs = 3_600_000, userId = 'root') => ({
   userId,

@@ -9,8 +9,7 @@ import { redeliverWebhook } from '../../apps/server/src/webhooks/commands/redeli
 import { rotateWebhookSecret } from '../../apps/server/src/webhooks/commands/rotate-webhook-secret.command';
 import { testWebhook } from '../../apps/server/src/webhooks/commands/test-webhook.command';
 import { updateWebhookV1 } from '../../apps/server/src/webhooks/commands/update-webhook.command';
-import type { GoldenStep } from './golden-step';
-import { step } from './golden-step';
+import { type GoldenStep, step } from './golden-step';
 
 const webhook = (webhookId: string, projectId = 'shop') => ({
   projectId,

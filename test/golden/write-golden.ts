@@ -1,10 +1,16 @@
 import 'reflect-metadata';
 import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
-import type { Envelope } from '../../apps/server/src/storage/consensus/envelope';
-import { encodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
+import { encodeEnvelope, type Envelope } from '../../apps/server/src/storage/consensus/envelope';
 import type { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
-import type { GoldenEntry, GoldenLine } from './golden-log';
-import { envelopeOf, goldenLines, goldenPath, isEntry, replayGolden } from './golden-log';
+import {
+  envelopeOf,
+  type GoldenEntry,
+  type GoldenLine,
+  goldenLines,
+  goldenPath,
+  isEntry,
+  replayGolden,
+} from './golden-log';
 import type { GoldenStep } from './golden-step';
 import { goldenSteps } from './golden-steps';
 

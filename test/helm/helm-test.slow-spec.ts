@@ -1,16 +1,14 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import type { RequestListener, Server } from 'node:http';
-import { createServer } from 'node:http';
+import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
 import { describeUnless } from '../support/runner/skip-reasons';
-import type { KubernetesObject } from './chart';
-import { chart, containersIn, objectsOf, onlyOfKind, parseObjects, withoutHelm } from './chart';
+import { chart, containersIn, type KubernetesObject, objectsOf, onlyOfKind, parseObjects, withoutHelm } from './chart';
 
 interface Outcome {
   readonly exitCode: unknown;

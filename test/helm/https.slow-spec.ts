@@ -1,7 +1,16 @@
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import { itUnless } from '../support/runner/skip-reasons';
-import type { KubernetesObject } from './chart';
-import { availableSets, isShared, objectsOf, podsOf, valueSets, onlyOfKind, valuesOf, withoutHelm } from './chart';
+import {
+  availableSets,
+  isShared,
+  type KubernetesObject,
+  objectsOf,
+  onlyOfKind,
+  podsOf,
+  valueSets,
+  valuesOf,
+  withoutHelm,
+} from './chart';
 import { configOf, podEnvironment, podIp } from './settings';
 
 const isHttps = (set: string) => Boolean((valuesOf(set) as { tls?: { existingSecret?: string } }).tls?.existingSecret);

@@ -5,16 +5,17 @@ import { join } from 'node:path';
 import { parse } from 'yaml';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import { itUnless } from '../support/runner/skip-reasons';
-import type { KubernetesObject, PodSetSpec } from './chart';
 import {
+  availableSets,
   chart,
   containersIn,
   isShared,
+  type KubernetesObject,
   objectsOf,
-  podSetsOf,
-  podsOf,
-  availableSets,
   onlyOfKind,
+  podSetsOf,
+  type PodSetSpec,
+  podsOf,
   requestsAndLimits,
   valuesOf,
   withoutHelm,

@@ -5,9 +5,9 @@ import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import { describeUnless } from '../support/runner/skip-reasons';
-import type { Container } from './chart';
 import {
   chart,
+  type Container,
   containersIn,
   objectsIn,
   onlyOfKind,

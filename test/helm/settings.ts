@@ -1,6 +1,5 @@
 import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
-import type { Container, KubernetesObject } from './chart';
-import { onlyOfKind } from './chart';
+import { type Container, type KubernetesObject, onlyOfKind } from './chart';
 
 /** Stand-ins for values that come from Kubernetes or from a Secret. */
 export const podIp = '10.1.2.3';

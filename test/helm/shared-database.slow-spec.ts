@@ -1,7 +1,15 @@
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import { describeUnless } from '../support/runner/skip-reasons';
-import type { Container, KubernetesObject, PodSetSpec } from './chart';
-import { objectsOf, podSetsOf, podsOf, valuesOf, withoutHelm } from './chart';
+import {
+  type Container,
+  type KubernetesObject,
+  objectsOf,
+  podSetsOf,
+  type PodSetSpec,
+  podsOf,
+  valuesOf,
+  withoutHelm,
+} from './chart';
 import { configOf, podEnvironment } from './settings';
 
 describeUnless(withoutHelm, 'nodes that share a database', () => {

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import ts from 'typescript';
-import type { KubernetesObject } from './chart';
-import { agentExamples, objectsIn, objectsOf, onlyOfKind, root, availableSets } from './chart';
+import { agentExamples, availableSets, type KubernetesObject, objectsIn, objectsOf, onlyOfKind, root } from './chart';
 import { packageOf } from './object-validation';
 
 /**

@@ -2,8 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { listContextFiles, dockerignoreLines } from './context';
-import type { Stage, Step } from './dockerfile';
-import { root } from './dockerfile';
+import { root, type Stage, type Step } from './dockerfile';
 
 /** Instructions that change no files. */
 const metadataInstructions: ReadonlySet<string> = new Set([

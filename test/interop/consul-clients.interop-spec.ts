@@ -10,8 +10,7 @@ import { firstReport, goClient, npmClient, pythonClient, reportsOf, untilReporte
 import { SpringBootService, springVersions } from './clients/spring-boot-service';
 import { startConsul, withoutConsul } from './tools/consul';
 import { install, installFromCondaForge } from './tools/install';
-import { ServedProject } from './tools/served-project';
-import type { Configs } from './tools/served-project';
+import { type Configs, ServedProject } from './tools/served-project';
 import { withoutJava } from './tools/spring-config-server';
 
 const consulKeys = [

@@ -11,8 +11,7 @@ import { GuideReader, readGuide, shellStep } from '../support/docs/guide-reader'
 import { NodeProcess } from '../support/node/node-process';
 import { Program, tryGet } from '../support/processes/program';
 import { describeUnless } from '../support/runner/skip-reasons';
-import type { Consul } from './tools/consul';
-import { startConsul, withoutConsul } from './tools/consul';
+import { type Consul, startConsul, withoutConsul } from './tools/consul';
 
 /** Served with the same bytes. */
 const exactValues: Readonly<Record<string, string>> = {

@@ -1,20 +1,20 @@
 // Starts real Spring Boot services on generated repositories, with two Config Servers and with a node.
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { SpringImport } from '../../apps/cli/src/commands/import/spring/convert-repository';
-import { convertRepository } from '../../apps/cli/src/commands/import/spring/convert-repository';
+import { convertRepository, type SpringImport } from '../../apps/cli/src/commands/import/spring/convert-repository';
 import { readProfileGroups } from '../../apps/cli/src/commands/import/spring/profile-groups';
 import { CommandLine, like } from '../support/cli/command-line';
 import { Program } from '../support/processes/program';
 import { describeUnless } from '../support/runner/skip-reasons';
-import type { TestProject, World } from '../support/node/world';
-import { aWorld } from '../support/node/world';
+import { aWorld, type TestProject, type World } from '../support/node/world';
 import { SpringBootLauncher } from './clients/spring-boot-launcher';
 import { springVersions } from './clients/spring-boot-service';
-import type { GeneratedRepository } from './spring-repositories/generate-repository';
-import { allSearchPaths, generateRepository } from './spring-repositories/generate-repository';
-import type { SpringConfigServer } from './tools/spring-config-server';
-import { startSpringConfigServer, withoutJava } from './tools/spring-config-server';
+import {
+  allSearchPaths,
+  type GeneratedRepository,
+  generateRepository,
+} from './spring-repositories/generate-repository';
+import { type SpringConfigServer, startSpringConfigServer, withoutJava } from './tools/spring-config-server';
 
 jest.setTimeout(15 * 60_000);
 

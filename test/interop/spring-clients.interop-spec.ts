@@ -4,8 +4,7 @@ import { freePort } from '../support/common/free-port';
 import type { Program } from '../support/processes/program';
 import { describeUnless, itUnless, withoutTools } from '../support/runner/skip-reasons';
 import { firstReport, npmClient, pythonClient, untilReported } from './clients/clients';
-import { SpringBootService, springVersions } from './clients/spring-boot-service';
-import type { ServiceOptions } from './clients/spring-boot-service';
+import { type ServiceOptions, SpringBootService, springVersions } from './clients/spring-boot-service';
 import { ServedProject } from './tools/served-project';
 import { startSpringConfigServer, withoutJava } from './tools/spring-config-server';
 

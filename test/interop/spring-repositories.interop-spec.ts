@@ -8,14 +8,10 @@ import { loadAsBoot } from '../../apps/cli/src/commands/import/spring/boot-clien
 import { convertRepository } from '../../apps/cli/src/commands/import/spring/convert-repository';
 import { listRequests } from '../../apps/cli/src/commands/import/spring/requests';
 import { CommandLine, like } from '../support/cli/command-line';
-import type { SpringRecording } from '../support/cli/recorded-spring-server';
-import { hardCases, readRecording, recordingPath } from '../support/cli/recorded-spring-server';
-import { describeUnless, machineLimit } from '../support/runner/skip-reasons';
-import type { SkipReason } from '../support/runner/skip-reasons';
-import type { TestProject, World } from '../support/node/world';
-import { aWorld } from '../support/node/world';
-import type { SpringConfigServer } from './tools/spring-config-server';
-import { startSpringConfigServer, withoutJava } from './tools/spring-config-server';
+import { hardCases, readRecording, recordingPath, type SpringRecording } from '../support/cli/recorded-spring-server';
+import { describeUnless, machineLimit, type SkipReason } from '../support/runner/skip-reasons';
+import { aWorld, type TestProject, type World } from '../support/node/world';
+import { type SpringConfigServer, startSpringConfigServer, withoutJava } from './tools/spring-config-server';
 
 jest.setTimeout(15 * 60_000);
 

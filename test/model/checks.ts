@@ -2,8 +2,7 @@
 import { ok } from 'node:assert';
 import { isDeepStrictEqual } from 'node:util';
 import { changedCells, changedPaths, filterCells, isSame, isTag, tagsOf, toDocument, valueAt } from './content';
-import { withOriginals } from './model';
-import type { Change, Config, Project, Written } from './model';
+import { type Change, type Config, type Project, withOriginals, type Written } from './model';
 import type { NodeView, Page } from './node-view';
 import { undosOf, undoStateOf } from './plans';
 import type { Scenario } from './scenario';

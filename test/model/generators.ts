@@ -1,12 +1,8 @@
 // Random inputs for the operations.
-import { tagsOf, withCells } from './content';
-import type { Cells, Content } from './content';
-import { minuteMs, secretNames } from './model';
-import type { Config, Project } from './model';
-import { patchItem } from './request-model';
-import type { Item, RequestOptions } from './request-model';
-import { people } from './scenario';
-import type { Scenario } from './scenario';
+import { type Cells, type Content, tagsOf, withCells } from './content';
+import { type Config, minuteMs, type Project, secretNames } from './model';
+import { type Item, patchItem, type RequestOptions } from './request-model';
+import { people, type Scenario } from './scenario';
 
 export interface Operation {
   /** How often it is chosen, relative to the others. */

@@ -1,8 +1,7 @@
 import { ok } from 'node:assert';
 import { isDeepStrictEqual } from 'node:util';
 import { eventually } from '../support/common/eventually';
-import { RolloutHolder } from '../support/safety/rollout-holder';
-import type { OfferedRollout } from '../support/safety/rollout-holder';
+import { type OfferedRollout, RolloutHolder } from '../support/safety/rollout-holder';
 import { toDocument } from './content';
 import type { Config, Project, Write } from './model';
 import type { Rollout } from './rollout-model';

@@ -1,11 +1,9 @@
 // The promises of protection and rollouts, checked independently of the model's predictions.
 import { ok } from 'node:assert';
 import { isDeepStrictEqual } from 'node:util';
-import { changedCells } from './content';
-import type { MaybeContent } from './content';
+import { changedCells, type MaybeContent } from './content';
 import { stepMs } from './generators';
-import { roleOf, roles, undoWindowMs } from './model';
-import type { Config, Model, Reviewer } from './model';
+import { type Config, type Model, type Reviewer, roleOf, roles, undoWindowMs } from './model';
 import type { NodeView, Read, RequestView } from './node-view';
 import type { Accepted, Scenario } from './scenario';
 

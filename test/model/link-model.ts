@@ -1,8 +1,7 @@
 // Shares and links in the reference model. `Config.follow` gives a copy each version of its source.
 import { isDeepStrictEqual } from 'node:util';
 import { toDocument } from './content';
-import { isCreation, refuse, roles } from './model';
-import type { Config, Intent, Model, Person, Project } from './model';
+import { type Config, type Intent, isCreation, type Model, type Person, type Project, refuse, roles } from './model';
 
 export interface Share {
   readonly by: Person;

@@ -1,7 +1,6 @@
 // The operations on shares and links. Any project can own a config or link one, including the environments.
 import { isSame } from './content';
-import { aConfig, anIntent, choose } from './generators';
-import type { Operation } from './generators';
+import { aConfig, anIntent, choose, type Operation } from './generators';
 import { keep, link, share, unlink, unshare } from './link-model';
 import type { Config, Person } from './model';
 import type { Scenario } from './scenario';

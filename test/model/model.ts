@@ -1,10 +1,12 @@
 // The reference model: configs, their temporary values, and the write policy. It imports nothing from the server.
 import {
+  type Cells,
   changedCells,
   changedPaths,
   filterCells,
   hasSameValues,
   isSame,
+  type MaybeContent,
   pathOf,
   pick,
   replacementOf,
@@ -12,7 +14,6 @@ import {
   withCells,
   withPaths,
 } from './content';
-import type { Cells, MaybeContent } from './content';
 import type { Share } from './link-model';
 import type { ChangeRequest } from './request-model';
 import type { Rollout } from './rollout-model';

@@ -5,8 +5,7 @@ import { ConsensusService } from '../../apps/server/src/storage/consensus/consen
 import { ExpiredSessionPurge } from '../../apps/server/src/access/auth/expired-session-purge';
 import { LogClock } from '../../apps/server/src/storage/consensus/log/log-clock';
 import { HistoryPruner } from '../../apps/server/src/changes/retention/history-pruner';
-import { adminEmail, adminPassword, aWorld } from '../support/node/world';
-import type { World } from '../support/node/world';
+import { adminEmail, adminPassword, aWorld, type World } from '../support/node/world';
 
 export interface Response<Body> {
   readonly status: number;

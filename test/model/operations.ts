@@ -2,34 +2,42 @@
 import { expectEqual } from './checks';
 import { changedPaths, hasSameValues, toDocument } from './content';
 import {
+  aChoiceToKeep,
   aConfig,
   aContent,
   anIntent,
+  aSecretValue,
   aWholeItem,
   choose,
   chooseRecent,
   clockTime,
   describeItems,
   hosts,
+  type Operation,
   slotAfter,
   someItems,
   someOptions,
   wantsStages,
-  aChoiceToKeep,
-  aSecretValue,
 } from './generators';
-import type { Operation } from './generators';
 import { configure } from './link-model';
 import { prepareLink } from './link-operations';
-import { hasEffect, minuteMs, refuse, secretNames, undoWindowMs } from './model';
-import type { Config, Intent, Project, Write } from './model';
+import {
+  type Config,
+  hasEffect,
+  type Intent,
+  minuteMs,
+  type Project,
+  refuse,
+  secretNames,
+  undoWindowMs,
+  type Write,
+} from './model';
 import { hasAmbiguousList, planInclusion, planPromotion, planReplacement, planUndo, planUndoOfWrite } from './plans';
 import { runDueWork } from './request-model';
 import { openRequest, reopen, requestOperations } from './request-operations';
 import { isRestoreGone, isUndoGone, isUndoWriteGone } from './retention-model';
 import { setRetention } from './retention-operations';
-import { boundedSchema, people } from './scenario';
-import type { Scenario } from './scenario';
+import { boundedSchema, people, type Scenario } from './scenario';
 
 interface Plan {
   readonly linkedConfigs?: readonly { projectId: string; key: string }[];

@@ -1,7 +1,6 @@
 // Writes a plain password, which undos, expiries, rollbacks and promotions then move around.
 import { toDocument, withCells } from './content';
-import { aConfig, anIntent, choose, describeItems, someOptions } from './generators';
-import type { Operation } from './generators';
+import { aConfig, anIntent, choose, describeItems, type Operation, someOptions } from './generators';
 import { patchItem } from './request-model';
 import { openRequest } from './request-operations';
 

@@ -5,15 +5,25 @@ import {
   filterCells,
   hasSameValues,
   isSame,
+  type MaybeContent,
   pick,
   tagsOf,
+  type Value,
   withCells,
   withPaths,
   withTagsByAge,
 } from './content';
-import type { MaybeContent, Value } from './content';
-import { hasEffect, refuse, withOriginals } from './model';
-import type { Change, Config, Model, Project, Write, Written } from './model';
+import {
+  type Change,
+  type Config,
+  hasEffect,
+  type Model,
+  type Project,
+  refuse,
+  withOriginals,
+  type Write,
+  type Written,
+} from './model';
 
 export interface UndoPlan {
   readonly writes: readonly Write[];

@@ -1,8 +1,31 @@
 // Change requests and the scheduler in the reference model.
-import { changedCells, isSame, isTag, pick, tagsOf, withCells, withTagsByAge } from './content';
-import type { Cells, MaybeContent } from './content';
-import { hasParticipants, minuteMs, needsAdmin, Refusal, refuse, roleOf } from './model';
-import type { Change, Config, Intent, Model, Person, Project, Reviewer, Write } from './model';
+import {
+  type Cells,
+  changedCells,
+  isSame,
+  isTag,
+  type MaybeContent,
+  pick,
+  tagsOf,
+  withCells,
+  withTagsByAge,
+} from './content';
+import {
+  type Change,
+  type Config,
+  hasParticipants,
+  type Intent,
+  minuteMs,
+  type Model,
+  needsAdmin,
+  type Person,
+  type Project,
+  Refusal,
+  refuse,
+  type Reviewer,
+  roleOf,
+  type Write,
+} from './model';
 import { hasAmbiguousList, hasDeletedProject, planUndo, rebase } from './plans';
 import { isBlockedByErasure, isUndoGone } from './retention-model';
 import { Rollout } from './rollout-model';

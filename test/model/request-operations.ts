@@ -1,13 +1,20 @@
 // The operations on change requests.
-import { anIntent, choose, chooseRecent, clockTime, describeItems, someItems, someOptions, stages } from './generators';
-import type { Operation } from './generators';
+import {
+  anIntent,
+  choose,
+  chooseRecent,
+  clockTime,
+  describeItems,
+  type Operation,
+  someItems,
+  someOptions,
+  stages,
+} from './generators';
 import type { Person, Reviewer } from './model';
 import { hasAmbiguousList } from './plans';
-import { ChangeRequest } from './request-model';
-import type { Item, RequestOptions } from './request-model';
+import { ChangeRequest, type Item, type RequestOptions } from './request-model';
 import { isBlockedByErasure, isUndoWriteGone } from './retention-model';
-import { people, reviewers } from './scenario';
-import type { RequestIds, Scenario } from './scenario';
+import { people, type RequestIds, reviewers, type Scenario } from './scenario';
 
 function toInput(scenario: Scenario, { publishAt, until, publishOnApproval, hasStages }: RequestOptions) {
   const toText = (time?: number) => (time === undefined ? undefined : new Date(time).toISOString());

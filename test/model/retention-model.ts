@@ -1,6 +1,5 @@
 // Retention in the reference model. It keeps every content, so a removal never changes the result that it predicts.
-import { minuteMs } from './model';
-import type { Change, Config, Model, Version, Written } from './model';
+import { type Change, type Config, minuteMs, type Model, type Version, type Written } from './model';
 import type { ChangeRequest } from './request-model';
 
 const dayMs = 24 * 60 * minuteMs;

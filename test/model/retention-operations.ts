@@ -2,10 +2,8 @@
 import { ok } from 'node:assert';
 import { expectEqual } from './checks';
 import { toDocument, withTagsByAge } from './content';
-import { aConfig, choose, chooseRecent, clockTime } from './generators';
-import type { Operation } from './generators';
-import { refuse } from './model';
-import type { Config, Model, Project, Version } from './model';
+import { aConfig, choose, chooseRecent, clockTime, type Operation } from './generators';
+import { type Config, type Model, type Project, refuse, type Version } from './model';
 import type { Page } from './node-view';
 import { erase, isPastRetention, pruneDeletions, versionsInUse, versionsPossiblyInUse } from './retention-model';
 import type { Scenario } from './scenario';

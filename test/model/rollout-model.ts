@@ -1,6 +1,5 @@
 // Rollouts in the reference model. Their stages outlast a sequence, so only an operation ends one.
-import { Refusal, refuse, roles } from './model';
-import type { Intent, Model, Project, Write } from './model';
+import { type Intent, type Model, type Project, Refusal, refuse, roles, type Write } from './model';
 import type { ChangeRequest } from './request-model';
 
 export type RolloutAction = 'pause' | 'resume' | 'halt' | 'finish';

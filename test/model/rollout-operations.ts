@@ -1,6 +1,5 @@
 // The operations on rollouts and safeguards. Other operations can have stages too, and meet running rollouts.
-import { aConfig, anIntent, choose, describeItems, someItems, someOptions, stages } from './generators';
-import type { Operation } from './generators';
+import { aConfig, anIntent, choose, describeItems, type Operation, someItems, someOptions, stages } from './generators';
 import { configure } from './link-model';
 import { refuse } from './model';
 import { isStageable } from './request-model';

@@ -1,6 +1,18 @@
 // Change requests that rotate a secret, in the reference model.
-import { hasParticipants, refuse, roleOf, roles, Refusal } from './model';
-import type { Write, Reviewer, Config, Intent, Model, Project, Person } from './model';
+import {
+  type Config,
+  hasParticipants,
+  type Intent,
+  type Model,
+  type Person,
+  type Project,
+  Refusal,
+  refuse,
+  type Reviewer,
+  roleOf,
+  roles,
+  type Write,
+} from './model';
 
 export interface RotationOptions {
   readonly hasStages: boolean;

@@ -1,11 +1,18 @@
 // The operations on rotations, and on the protection's `secrets` and `approvers`.
-import { aChoiceToKeep, aConfig, aSecretValue, choose, chooseRecent, stages, anIntent } from './generators';
-import type { Operation } from './generators';
+import {
+  aChoiceToKeep,
+  aConfig,
+  anIntent,
+  aSecretValue,
+  choose,
+  chooseRecent,
+  type Operation,
+  stages,
+} from './generators';
 import { configure } from './link-model';
 import { keptForMs, secretNames, undoWindowMs, minuteMs, refuse } from './model';
 import { Rotation, isAllowedEmergency } from './rotation-model';
-import type { Scenario, RequestIds } from './scenario';
-import { people, reviewers, emailOf } from './scenario';
+import { emailOf, people, type RequestIds, reviewers, type Scenario } from './scenario';
 
 function aSecret(scenario: Scenario) {
   const { project, content } = aConfig(scenario);

@@ -1,7 +1,6 @@
 import { Comparison } from './checks';
 import { promoteFields } from './field-operations';
-import { slotAfter, stepMs } from './generators';
-import type { Operation } from './generators';
+import { type Operation, slotAfter, stepMs } from './generators';
 import { PermanenceInvariant, ProtectionInvariant, requireCopiesEqualSources, RolloutInvariant } from './invariants';
 import { keepCopy, linkOperations, removeLinks } from './link-operations';
 import type { ControlledNode } from './node';

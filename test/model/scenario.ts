@@ -3,12 +3,21 @@ import { Random } from '../sim/random';
 import { adminEmail, unique } from '../support/node/world';
 import { toDocument, toPatch } from './content';
 import { Instances } from './instances';
-import { Model, Project, Refusal, reviewerRoles, roleOf, roles } from './model';
-import type { Change, Config, Person, Reviewer } from './model';
+import {
+  type Change,
+  type Config,
+  Model,
+  type Person,
+  Project,
+  Refusal,
+  type Reviewer,
+  reviewerRoles,
+  roleOf,
+  roles,
+} from './model';
 import type { ControlledNode, Response } from './node';
 import type { ChangeRequest, Item } from './request-model';
-import { isRefusedRisk, sendWrite } from './risks';
-import type { HttpRequest } from './risks';
+import { type HttpRequest, isRefusedRisk, sendWrite } from './risks';
 
 export type Caller = Reviewer | 'root';
 

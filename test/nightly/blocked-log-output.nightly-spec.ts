@@ -1,5 +1,4 @@
-import { execFileSync, spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,8 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { eventually, waitTimeoutMs } from '../support/common/eventually';
 import { freePort } from '../support/common/free-port';
 import { preloadArgs } from '../support/node/node-process';
-import { createNodeDatabase } from '../support/postgres/postgres';
-import type { TestDatabase } from '../support/postgres/postgres';
+import { createNodeDatabase, type TestDatabase } from '../support/postgres/postgres';
 import { temporaryDirectory } from '../support/postgres/postgres-directory';
 import { adminPassword } from '../support/node/remote-world';
 import { itUnless, machineLimit, withoutMounts } from '../support/runner/skip-reasons';

@@ -1,13 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { connect } from '../../libs/client/src';
-import type { LiveConfigs } from '../../libs/client/src';
-import { CommandLine, like } from '../support/cli/command-line';
-import type { CommandOutput } from '../support/cli/command-line';
+import { connect, type LiveConfigs } from '../../libs/client/src';
+import { CommandLine, type CommandOutput, like } from '../support/cli/command-line';
 import { eventually } from '../support/common/eventually';
 import { logIn } from '../support/node/remote-world';
-import type { World } from '../support/node/world';
-import { aWorld } from '../support/node/world';
+import { aWorld, type World } from '../support/node/world';
 
 interface Kafka {
   readonly brokers: string;

@@ -2,10 +2,8 @@ import { existsSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { anyJsonSchemaId } from '@config-guardian/values';
 import { CommandLine } from '../support/cli/command-line';
-import { logIn } from '../support/node/remote-world';
-import type { Session } from '../support/node/remote-world';
-import type { World } from '../support/node/world';
-import { aWorld } from '../support/node/world';
+import { logIn, type Session } from '../support/node/remote-world';
+import { aWorld, type World } from '../support/node/world';
 
 interface Project {
   readonly id: string;

@@ -2,8 +2,7 @@ import { join } from 'node:path';
 import { ApiClient } from '../support/http/api-client';
 import { eventually } from '../support/common/eventually';
 import { NodeProcess } from '../support/node/node-process';
-import type { TestDatabase } from '../support/postgres/postgres';
-import { createNodeDatabase } from '../support/postgres/postgres';
+import { createNodeDatabase, type TestDatabase } from '../support/postgres/postgres';
 import { temporaryDirectory } from '../support/postgres/postgres-directory';
 import { adminPassword } from '../support/node/remote-world';
 

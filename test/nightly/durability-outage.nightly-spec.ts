@@ -2,10 +2,11 @@ import 'reflect-metadata';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import { ApiClient } from '../support/http/api-client';
-import type { ApiResponse } from '../support/http/api-client';
+import {
+  type EmbeddedPostgres,
+  startEmbeddedPostgres,
+} from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import { ApiClient, type ApiResponse } from '../support/http/api-client';
 import { ConfigWriter } from '../support/content/config-writer';
 import { eventually } from '../support/common/eventually';
 import { FrozenPostgres } from '../support/postgres/frozen-postgres';

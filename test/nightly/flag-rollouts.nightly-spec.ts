@@ -1,5 +1,4 @@
-import { connect } from '@config-guardian/client';
-import type { LiveConfigs } from '@config-guardian/client';
+import { connect, type LiveConfigs } from '@config-guardian/client';
 import { RolloutSuite } from '../e2e/rollouts/suite';
 import { replace, ValueChanges } from '../support/changes/value-changes';
 import { eventually } from '../support/common/eventually';

@@ -1,13 +1,10 @@
 import * as fc from 'fast-check';
 import { cases } from '../support/runner/cases';
 import { contentShapes, repeated } from '../support/limits/large-contents';
-import type { LargeInput } from '../support/limits/large-requests';
-import { oversizedBodiesFor, largeRequests, pathOf } from '../support/limits/large-requests';
-import type { LargeState } from '../support/limits/large-state';
-import { createLargeState, createProject, longSecret } from '../support/limits/large-state';
+import { type LargeInput, largeRequests, oversizedBodiesFor, pathOf } from '../support/limits/large-requests';
+import { createLargeState, createProject, type LargeState, longSecret } from '../support/limits/large-state';
 import { bodyOf, maxResponseBytes, mebibyte, SmallHeapNode } from '../support/limits/small-heap-node';
-import type { Operation } from '../support/http/operations';
-import { allOperations } from '../support/http/operations';
+import { allOperations, type Operation } from '../support/http/operations';
 
 /** A case takes about a minute. */
 const casesPerShape = Math.ceil(cases(1) / 3);

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { NodeProcess } from '../support/node/node-process';
 import type { CommandExit } from '../support/node/operator-command';
-import { createTestDatabase } from '../support/postgres/postgres';
-import type { TestDatabase } from '../support/postgres/postgres';
+import { createTestDatabase, type TestDatabase } from '../support/postgres/postgres';
 import { temporaryDirectory } from '../support/postgres/postgres-directory';
 
 describe('the migration commands, in an install without dev dependencies', () => {

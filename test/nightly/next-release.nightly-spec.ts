@@ -4,8 +4,7 @@ import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
 import { eventually } from '../support/common/eventually';
 import { NodeProcess } from '../support/node/node-process';
-import { createTestDatabase } from '../support/postgres/postgres';
-import type { TestDatabase } from '../support/postgres/postgres';
+import { createTestDatabase, type TestDatabase } from '../support/postgres/postgres';
 import { temporaryDirectory } from '../support/postgres/postgres-directory';
 
 /** The timeout for startup and all requests, allowing for a busy machine. */

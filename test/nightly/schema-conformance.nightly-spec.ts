@@ -1,8 +1,7 @@
 import { sampleUnlessNightly } from '../support/runner/cases';
 import { suiteFiles, withoutSuite } from '../support/content/json-schema-suite';
 import { describeUnless } from '../support/runner/skip-reasons';
-import { canonicalText, isJsonObject, parseStored } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { canonicalText, isJsonObject, type JsonValue, parseStored } from '@config-guardian/values';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
 import { compileWithAjv } from '../../apps/server/src/content/schemas/validation/ajv-engine';
 import { dialectOf } from '../../apps/server/src/content/schemas/validation/dialect';
@@ -10,14 +9,14 @@ import { parseForEngine } from '../../apps/server/src/content/schemas/validation
 import { compileWithHyperjump } from '../../apps/server/src/content/schemas/validation/hyperjump-engine';
 import { linkSchema } from '../../apps/server/src/content/schemas/validation/schema-compiler';
 import { SchemaValidator } from '../../apps/server/src/content/schemas/validation/schema-validator';
-import type {
-  Draft,
-  SchemaBundle,
-  SchemaSource,
-  StoredSchemas,
-  ValidationResult,
+import {
+  type Draft,
+  drafts,
+  type SchemaBundle,
+  type SchemaSource,
+  type StoredSchemas,
+  type ValidationResult,
 } from '../../apps/server/src/content/schemas/validation/validation.types';
-import { drafts } from '../../apps/server/src/content/schemas/validation/validation.types';
 
 interface TestGroup {
   readonly description: string;

@@ -1,5 +1,4 @@
-import { RawNumber } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, RawNumber } from '@config-guardian/values';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
 import { SchemaValidator } from '../../apps/server/src/content/schemas/validation/schema-validator';
 import type { SchemaBundle, ValidationResult } from '../../apps/server/src/content/schemas/validation/validation.types';

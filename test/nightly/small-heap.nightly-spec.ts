@@ -1,6 +1,5 @@
 import { contentShapes, repeated } from '../support/limits/large-contents';
-import type { SecretProject } from '../support/limits/large-state';
-import { createProject, longSecret } from '../support/limits/large-state';
+import { createProject, longSecret, type SecretProject } from '../support/limits/large-state';
 import type { RawResponse } from '../support/limits/raw-client';
 import { bodyOf, maxResponseBytes, mebibyte, SmallHeapNode } from '../support/limits/small-heap-node';
 

@@ -6,10 +6,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/common/eventually';
 import { freePort } from '../support/common/free-port';
 import { NodeProcess } from '../support/node/node-process';
-import type { ReceivedSpan } from '../support/node/otlp-receiver';
-import { OtlpReceiver } from '../support/node/otlp-receiver';
-import { logIn, RemoteWorld } from '../support/node/remote-world';
-import type { TestProject } from '../support/node/remote-world';
+import { OtlpReceiver, type ReceivedSpan } from '../support/node/otlp-receiver';
+import { logIn, RemoteWorld, type TestProject } from '../support/node/remote-world';
 
 const adminEmail = 'admin@example.com';
 const adminPassword = 'a password that no span may hold';

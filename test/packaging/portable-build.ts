@@ -3,8 +3,7 @@ import { chmodSync, cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from 
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ContainerSpec } from '../support/cli/container';
-import { Container, withoutContainers } from '../support/cli/container';
+import { Container, type ContainerSpec, withoutContainers } from '../support/cli/container';
 import { withoutTools } from '../support/runner/skip-reasons';
 
 export const withoutPortableBuild =

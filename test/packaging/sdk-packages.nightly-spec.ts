@@ -2,8 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { release } from '../../apps/server/src/common/release';
 import { InstalledPackage } from '../support/node/installed-package';
-import { aWorld } from '../support/node/world';
-import type { World } from '../support/node/world';
+import { aWorld, type World } from '../support/node/world';
 import { describeUnless, itUnless, withoutTools } from '../support/runner/skip-reasons';
 
 let world: World;

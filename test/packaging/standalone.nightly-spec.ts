@@ -4,10 +4,16 @@ import { join } from 'node:path';
 import { CommandLine, like } from '../support/cli/command-line';
 import { eventually } from '../support/common/eventually';
 import { describeUnless, itUnless, machineLimit, withoutTools } from '../support/runner/skip-reasons';
-import { asPid1, childrenOf, killProcessesIn, processesIn, server } from '../support/cli/supervision';
-import { Supervisor, withoutPidNamespaces } from '../support/cli/supervision';
-import type { TestProject, World } from '../support/node/world';
-import { aWorld } from '../support/node/world';
+import {
+  asPid1,
+  childrenOf,
+  killProcessesIn,
+  processesIn,
+  server,
+  Supervisor,
+  withoutPidNamespaces,
+} from '../support/cli/supervision';
+import { aWorld, type TestProject, type World } from '../support/node/world';
 
 const outputDir = join('dist', 'standalone');
 const archive = 'cg-linux-x64.tar.gz';

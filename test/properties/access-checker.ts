@@ -3,7 +3,6 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
 import { decodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
 import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
-import type { Row, Rows } from './row-access';
 import {
   approverListOf,
   baseProjectOf,
@@ -13,6 +12,8 @@ import {
   isSystemAdmin,
   ranks,
   roleToCreate,
+  type Row,
+  type Rows,
   rowsWhere,
   storeChanges,
 } from './row-access';

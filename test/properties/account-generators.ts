@@ -22,8 +22,7 @@ import { accounts as accountRows } from '../../apps/server/src/access/users/acco
 import { unlinkUser } from '../../apps/server/src/access/users/commands/unlink-user.command';
 import { sessionKinds } from '../../apps/server/src/access/users/refresh-family.entity';
 import type { CommandDefinition } from '../../apps/server/src/storage/consensus/command';
-import type { ProposalGenerator } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';
 import { text } from './random-strings';
 

@@ -39,8 +39,7 @@ import { revokeRole } from '../../apps/server/src/access/roles/commands/revoke-r
 import { roles } from '../../apps/server/src/access/roles/roles.table';
 import { updateUser } from '../../apps/server/src/access/users/commands/update-user.command';
 import type { GeneratorContext } from './generator-context';
-import { generatorFor } from './proposal-generator';
-import type { ProposalGenerator } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 import { text } from './random-strings';
 
 interface ConfigRef {

@@ -10,8 +10,7 @@ import type { ProposalGenerator } from './proposal-generator';
 import { weightedGenerators } from './command-generators';
 import { findViolations } from './invariants';
 import { setUpProtectedProject } from './protected-project';
-import type { Burst, Tally } from './random-run';
-import { RandomRun } from './random-run';
+import { type Burst, RandomRun, type Tally } from './random-run';
 
 /** Lists the events that applied commands emitted unexpectedly or failed to emit. */
 const findEventMismatches = ({ log, applied }: ProposingNode): readonly string[] =>

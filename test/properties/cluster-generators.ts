@@ -9,8 +9,7 @@ import { newestClusterVersion } from '../../apps/server/src/common/release';
 import { recordRejection } from '../../apps/server/src/storage/consensus/record-rejection.command';
 import { succeedCluster } from '../../apps/server/src/storage/consensus/succession/succeed-cluster.command';
 import { succeedClusterV2 } from '../../apps/server/src/safety/rollouts/commands/succeed-cluster.command';
-import type { ProposalGenerator } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';
 import { text } from './random-strings';
 

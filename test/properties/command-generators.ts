@@ -59,8 +59,7 @@ import { accountGenerators, frequentAccountGenerators, withClient } from './acco
 import { frequentChangeRequestGenerators, changeRequestGenerators } from './change-request-generators';
 import { clusterGenerators } from './cluster-generators';
 import type { GeneratorContext } from './generator-context';
-import { generatorFor } from './proposal-generator';
-import type { ProposalGenerator, Proposal } from './proposal-generator';
+import { generatorFor, type Proposal, type ProposalGenerator } from './proposal-generator';
 import { text } from './random-strings';
 import { frequentRemovalGenerators, removalGenerators } from './removal-generators';
 import { retentionGenerators } from './retention-generators';

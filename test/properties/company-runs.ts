@@ -9,20 +9,17 @@ import { createConfig } from '../../apps/server/src/content/configs/commands/cre
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { createRegistry } from '../support/node/every-feature';
 import { ProposingNode } from '../support/storage/proposing-node';
-import type { Use } from './access-checker';
-import { checkAccess } from './access-checker';
+import { checkAccess, type Use } from './access-checker';
 import { frequentChangeRequestGenerators, randomChange, randomChangeRequest } from './change-request-generators';
 import { generators } from './command-generators';
 import { setUpCompany } from './company';
 import { GeneratorContext } from './generator-context';
 import { Pick } from './pick';
-import type { ProposalGenerator } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 import { ProtectionChecker } from './protection-checker';
 import { emptyTally, RandomRun } from './random-run';
 import { aReviewOf, checkReview, liveProjectIds } from './review-checker';
-import type { Rows } from './row-access';
-import { storeChanges } from './row-access';
+import { type Rows, storeChanges } from './row-access';
 import { keep } from './share-generators';
 
 /** Most generators prefer system administrators. This one sends the command as any user, or with any token. */

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { applyEdits, insertItem, removeValue, setValue, swapItems } from '../../apps/console/src/json/json-edits';
-import type { Path } from '../../apps/console/src/json/json-tree';
-import { compact, parseJson, pretty } from '../../apps/console/src/json/json-tree';
+import { compact, parseJson, type Path, pretty } from '../../apps/console/src/json/json-tree';
 import { cases } from '../support/runner/cases';
 
 type Value = null | boolean | number | string | readonly Value[] | { readonly [name: string]: Value };

@@ -1,6 +1,5 @@
 import { setDelegation } from '../../apps/server/src/content/delegation/commands/set-delegation.command';
-import type { ProposalGenerator } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 
 export const delegationGenerators: readonly ProposalGenerator[] = [
   generatorFor(setDelegation, (context) => ({

@@ -6,8 +6,7 @@ import { createProject } from '../../apps/server/src/access/projects/commands/cr
 import { projects } from '../../apps/server/src/access/projects/projects.table';
 import { createFirstAdmin } from '../../apps/server/src/access/users/commands/create-first-admin.command';
 import { createRegistry } from '../support/node/every-feature';
-import type { Attempt } from '../support/storage/proposing-node';
-import { ProposingNode } from '../support/storage/proposing-node';
+import { type Attempt, ProposingNode } from '../support/storage/proposing-node';
 import { MachineWithLog } from '../support/storage/state-machine';
 
 const windowLength = 10;

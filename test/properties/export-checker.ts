@@ -5,8 +5,7 @@ import type { StateView } from '../../apps/server/src/storage/consensus/state/st
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { createRegistry } from '../support/node/every-feature';
 import { aReviewOf, liveProjectIds } from './review-checker';
-import type { Row, Rows } from './row-access';
-import { findRow, storeChanges } from './row-access';
+import { findRow, type Row, type Rows, storeChanges } from './row-access';
 
 /** The only names of productions that the runs use. */
 export const productionNames: readonly string[] = ['production', 'prod-eu', 'live'];

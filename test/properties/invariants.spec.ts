@@ -2,13 +2,11 @@ import { readFileSync } from 'node:fs';
 import { configs } from '../../apps/server/src/content/configs/tables/configs.table';
 import { rollouts } from '../../apps/server/src/content/pending-changes/rollouts.table';
 import { sampleUnlessNightly } from '../support/runner/cases';
-import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
-import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
+import { type AppliedEntry, StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import type { VersionedRow } from '../../apps/server/src/storage/consensus/state/table-definition';
 import { bytesOf, goldenPath, isEntry, linesOf } from '../golden/golden-log';
 import { createRegistry } from '../support/node/every-feature';
-import type { MachineHistory } from './invariants';
-import { invariants, findViolations } from './invariants';
+import { findViolations, invariants, type MachineHistory } from './invariants';
 
 /** Replays the golden log, which covers every table, and returns the machine with its history. */
 function goldenHistory(): { machine: StateMachine; applied: AppliedEntry[] } {

@@ -1,6 +1,5 @@
-import type { CommittedEntry, RaftLog } from '@config-guardian/raft-node';
 import type { SimulatedDisk } from '@config-guardian/raft-node/testing';
-import { singleNodeLog, openRaftLog } from '@config-guardian/raft-node';
+import { type CommittedEntry, openRaftLog, type RaftLog, singleNodeLog } from '@config-guardian/raft-node';
 import type { DataSource } from 'typeorm';
 import { Deadline } from '../../apps/server/src/common/deadline';
 import type { RequestContext } from '../../apps/server/src/common/http/request-context';
@@ -12,8 +11,7 @@ import { ConsensusService } from '../../apps/server/src/storage/consensus/consen
 import { Persister } from '../../apps/server/src/storage/consensus/persister/persister';
 import { restoreState } from '../../apps/server/src/storage/consensus/restore-state';
 import { LogClock } from '../../apps/server/src/storage/consensus/log/log-clock';
-import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
-import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
+import { type AppliedEntry, StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { createProject } from '../../apps/server/src/access/projects/commands/create-project.command';
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
 import { createFirstAdmin } from '../../apps/server/src/access/users/commands/create-first-admin.command';

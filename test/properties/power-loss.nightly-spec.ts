@@ -4,8 +4,7 @@ import { SimulatedDisk } from '@config-guardian/raft-node/testing';
 import { cases } from '../support/runner/cases';
 import { aMigratedDatabase, openedDataSource } from '../support/storage/persisted-node';
 import { databaseRows, stateRows } from '../support/storage/state-rows';
-import type { AcknowledgedWrite } from './node-incarnation';
-import { NodeIncarnation } from './node-incarnation';
+import { type AcknowledgedWrite, NodeIncarnation } from './node-incarnation';
 import { Pick } from './pick';
 
 const seeds = cases(3);

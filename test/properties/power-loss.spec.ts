@@ -2,8 +2,7 @@ import 'reflect-metadata';
 import type { ConfigRevisionEntity } from '../../apps/server/src/content/configs/tables/config-revision.entity';
 import { SimulatedDisk } from '@config-guardian/raft-node/testing';
 import { cases } from '../support/runner/cases';
-import type { AcknowledgedWrite } from './node-incarnation';
-import { NodeIncarnation } from './node-incarnation';
+import { type AcknowledgedWrite, NodeIncarnation } from './node-incarnation';
 import { historyOf, findViolations } from './invariants';
 import { Pick } from './pick';
 

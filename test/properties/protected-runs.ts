@@ -1,7 +1,6 @@
 import 'reflect-metadata';
 import { ProposingNode } from '../support/storage/proposing-node';
-import type { Reason } from './protection-checker';
-import { ProtectionChecker } from './protection-checker';
+import { ProtectionChecker, type Reason } from './protection-checker';
 import { generators } from './command-generators';
 import { Pick } from './pick';
 import { setUpProtectedProject } from './protected-project';

@@ -3,8 +3,7 @@ import { StateMachine } from '../../apps/server/src/storage/consensus/state-mach
 import { bytesOf, goldenLines, isEntry } from '../golden/golden-log';
 import { cases } from '../support/runner/cases';
 import { createRegistry } from '../support/node/every-feature';
-import type { Reason } from './protection-checker';
-import { ProtectionChecker } from './protection-checker';
+import { ProtectionChecker, type Reason } from './protection-checker';
 import { protectedRuns } from './protected-runs';
 
 /** Returns the reasons that never occurred. A run is meaningful only if it exercised all of them. */

@@ -1,10 +1,8 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
-import { decodeEnvelope } from '../../apps/server/src/storage/consensus/envelope';
-import type { Envelope } from '../../apps/server/src/storage/consensus/envelope';
+import { decodeEnvelope, type Envelope } from '../../apps/server/src/storage/consensus/envelope';
 import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
 import type { RowChange } from '../../apps/server/src/storage/consensus/state/transaction';
-import type { Row, Rows } from './row-access';
-import { hasRole, isListedApprover, roleToCreate, storeChanges } from './row-access';
+import { hasRole, isListedApprover, roleToCreate, type Row, type Rows, storeChanges } from './row-access';
 
 /**
  * The legitimate reasons for a change to a protected project: an approved change request, an undo, an emergency change

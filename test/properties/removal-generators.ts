@@ -5,8 +5,7 @@ import { removeSchema } from '../../apps/server/src/content/schemas/commands/rem
 import { eraseUser } from '../../apps/server/src/access/users/commands/erase-user.command';
 import { removeUser, removeUserKeepingName } from '../../apps/server/src/access/users/commands/remove-user.command';
 import { removeWebhook } from '../../apps/server/src/webhooks/commands/remove-webhook.command';
-import type { ProposalGenerator } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';
 
 /** Usually picks an item whose restore period has ended, if there is one. */

@@ -4,8 +4,7 @@ import { pruneVersions } from '../../apps/server/src/changes/retention/commands/
 import { setRetention } from '../../apps/server/src/changes/retention/commands/set-retention.command';
 import { eraseProjectHistory } from '../../apps/server/src/changes/retention/deleted-projects/erase-project-history.command';
 import type { GeneratorContext } from './generator-context';
-import { generatorFor } from './proposal-generator';
-import type { ProposalGenerator } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 
 /** Prefers a config that has old versions. */
 function aRemoval(context: GeneratorContext) {

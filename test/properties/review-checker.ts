@@ -3,8 +3,7 @@ import type { StateView } from '../../apps/server/src/storage/consensus/state/st
 import { AccessReview } from '../../apps/server/src/views/access-review/access-review';
 import { validApiKeysOf } from '../../apps/server/src/views/access-review/api-key-creators';
 import type { AccessDto, ProjectAccessDto } from '../../apps/server/src/views/access-review/access-review.dto';
-import type { Row, Rows } from './row-access';
-import { baseProjectOf, findRow, hasRole, isSystemAdmin, ranks, rowsWhere } from './row-access';
+import { baseProjectOf, findRow, hasRole, isSystemAdmin, ranks, type Row, type Rows, rowsWhere } from './row-access';
 
 const allRows = (rows: Rows, table: string): readonly Row[] => [...(rows.get(table)?.values() ?? [])];
 

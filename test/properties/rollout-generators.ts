@@ -25,8 +25,11 @@ import { recordTurns } from '../../apps/server/src/safety/turns/log/record-turns
 import { restartRounds } from '../../apps/server/src/safety/turns/log/turns.table';
 import { recordWindow } from '../../apps/server/src/safety/change-health/log/record-window.command';
 import { storeEvidence } from '../../apps/server/src/safety/rollouts/commands/store-evidence.command';
-import { setSafeguards, setSafeguardsV2 } from '../../apps/server/src/safety/rollouts/commands/set-safeguards.command';
-import type { SetSafeguards } from '../../apps/server/src/safety/rollouts/commands/set-safeguards.command';
+import {
+  setSafeguards,
+  type SetSafeguards,
+  setSafeguardsV2,
+} from '../../apps/server/src/safety/rollouts/commands/set-safeguards.command';
 import { startRollout } from '../../apps/server/src/safety/rollouts/commands/start-rollout.command';
 import type { RolloutEntity } from '../../apps/server/src/content/pending-changes/rollout.entity';
 import { rollouts } from '../../apps/server/src/content/pending-changes/rollouts.table';
@@ -40,8 +43,7 @@ import {
   randomChangeRequest,
 } from './change-request-generators';
 import type { GeneratorContext } from './generator-context';
-import { generatorFor } from './proposal-generator';
-import type { ProposalGenerator } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 import { text } from './random-strings';
 
 export const randomStages = ({ pick }: GeneratorContext): string =>

@@ -1,8 +1,8 @@
 import {
   openRotation,
+  type OpenRotation,
   openRotationV2,
 } from '../../apps/server/src/changes/change-requests/commands/open-rotation.command';
-import type { OpenRotation } from '../../apps/server/src/changes/change-requests/commands/open-rotation.command';
 import {
   publishRepeatedRotation,
   publishRotation,
@@ -26,8 +26,7 @@ import {
   finishRotation,
 } from '../../apps/server/src/safety/rollouts/commands/roll-out-rotation.command';
 import type { GeneratorContext } from './generator-context';
-import type { ProposalGenerator } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 import { randomStages, randomApps } from './rollout-generators';
 import { pickExisting, rotation, pickKept } from './secret-generators';
 

@@ -1,20 +1,25 @@
 import * as fc from 'fast-check';
 import { pointerOf } from '@config-guardian/values';
 import { EditedDocument } from '../../apps/console/src/editing/document/edited-document';
-import type { Path } from '../../apps/console/src/json/json-tree';
-import { findNearest, parseJson } from '../../apps/console/src/json/json-tree';
-import type { ChildRule, Rule } from '../../apps/console/src/editing/schema-table/rule';
-import { definitionsIn, childRulesOf, kindNames, ruleAt } from '../../apps/console/src/editing/schema-table/rule';
-import type { SchemaChange } from '../../apps/console/src/editing/schema-table/rule-edits';
+import { findNearest, parseJson, type Path } from '../../apps/console/src/json/json-tree';
+import {
+  type ChildRule,
+  childRulesOf,
+  definitionsIn,
+  kindNames,
+  type Rule,
+  ruleAt,
+} from '../../apps/console/src/editing/schema-table/rule';
 import {
   addRule,
   changeKind,
-  unusedName,
   moveRule,
   removeRule,
   renameRule,
+  type SchemaChange,
   setKeyword,
   setRequired,
+  unusedName,
 } from '../../apps/console/src/editing/schema-table/rule-edits';
 import { cases } from '../support/runner/cases';
 import { schemaStoreSchemas } from '../support/content/sample-schemas';

@@ -12,8 +12,7 @@ import {
 } from '../../apps/server/src/content/secret-values/commands/reencrypt-secrets.command';
 import { serializeSecretVersions } from '../../apps/server/src/content/secret-values/secret.rules';
 import { keptSecrets, secrets as secretRows } from '../../apps/server/src/content/secret-values/secrets.table';
-import type { ProposalGenerator } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';
 
 /** Only a few names, so that configs often reference an existing secret. */

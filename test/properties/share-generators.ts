@@ -5,8 +5,7 @@ import { allCopiesOf, isCopy } from '../../apps/server/src/content/configs/copie
 import { configs, configShares } from '../../apps/server/src/content/configs/tables/configs.table';
 import { secretNamesOf } from '../../apps/server/src/content/secret-values/secret.rules';
 import { secrets } from '../../apps/server/src/content/secret-values/secrets.table';
-import { keepCopy } from '../../apps/server/src/content/shares/commands/keep-copy.command';
-import type { CopiedSecret } from '../../apps/server/src/content/shares/commands/keep-copy.command';
+import { type CopiedSecret, keepCopy } from '../../apps/server/src/content/shares/commands/keep-copy.command';
 import { linkConfig } from '../../apps/server/src/content/shares/commands/link-config.command';
 import { shareConfig } from '../../apps/server/src/content/shares/commands/share-config.command';
 import { unlinkConfig } from '../../apps/server/src/content/shares/commands/unlink-config.command';
@@ -14,8 +13,7 @@ import { unshareConfig } from '../../apps/server/src/content/shares/commands/uns
 import type { ShareName } from '../../apps/server/src/content/shares/share.rules';
 import type { StateView } from '../../apps/server/src/storage/consensus/state/state';
 import type { GeneratorContext } from './generator-context';
-import { generatorFor } from './proposal-generator';
-import type { ProposalGenerator } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 
 /** Returns whether the project, or one of its environments, shares a config. */
 export const sharesConfigs = (state: StateView, id: string): boolean =>

@@ -1,7 +1,6 @@
 import 'reflect-metadata';
 import * as fc from 'fast-check';
-import type { CommandDefinition } from '../../apps/server/src/storage/consensus/command';
-import { commandName } from '../../apps/server/src/storage/consensus/command';
+import { type CommandDefinition, commandName } from '../../apps/server/src/storage/consensus/command';
 import { PendingRows } from '../../apps/server/src/storage/consensus/persister/pending';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { cases } from '../support/runner/cases';
@@ -11,8 +10,7 @@ import type { ProposalGenerator } from './proposal-generator';
 import { generators, weightedGenerators } from './command-generators';
 import { playCheckedRun } from './checked-run';
 import { Pick } from './pick';
-import type { Burst } from './random-run';
-import { bursts, emptyTally } from './random-run';
+import { type Burst, bursts, emptyTally } from './random-run';
 import { GeneratorContext } from './generator-context';
 
 const numRuns = cases(15);

@@ -15,8 +15,7 @@ import {
 import { createProjectLike } from '../../apps/server/src/changes/environments/commands/create-project-like.command';
 import { findInheritance } from '../../apps/server/src/changes/environments/inherited-settings';
 import type { GeneratorContext } from './generator-context';
-import type { ProposalGenerator } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 import { text } from './random-strings';
 
 /** Usually picks one of the rows, and otherwise nothing. */

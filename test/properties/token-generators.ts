@@ -5,8 +5,7 @@ import { createToken } from '../../apps/server/src/access/tokens/commands/create
 import { recordTokenUse } from '../../apps/server/src/access/tokens/commands/record-token-use.command';
 import { revokeToken, revokeTokenV1 } from '../../apps/server/src/access/tokens/commands/revoke-token.command';
 import { tokens as tokensTable } from '../../apps/server/src/access/tokens/tokens.table';
-import type { ProposalGenerator } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';
 import { text } from './random-strings';
 

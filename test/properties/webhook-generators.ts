@@ -22,8 +22,7 @@ import {
 } from '../../apps/server/src/webhooks/commands/update-webhook.command';
 import { eventTypes } from '../../apps/server/src/webhooks/webhook.rules';
 import { webhookDeliveries, webhooks as webhooksTable } from '../../apps/server/src/webhooks/webhooks.table';
-import type { ProposalGenerator } from './proposal-generator';
-import { generatorFor } from './proposal-generator';
+import { generatorFor, type ProposalGenerator } from './proposal-generator';
 import type { GeneratorContext } from './generator-context';
 import { text } from './random-strings';
 

@@ -1,7 +1,6 @@
 import { Command } from 'commander';
 import { commandsOf, findCommandBreaks } from './compare-commands';
-import type { ApiDocument, Schema } from './compare-documents';
-import { findApiBreaks } from './compare-documents';
+import { type ApiDocument, findApiBreaks, type Schema } from './compare-documents';
 import { responseDifferences } from './compare-responses';
 
 it('the OpenAPI comparison reports breaking changes, and allows additions', () => {

@@ -1,13 +1,10 @@
 import { once } from 'node:events';
-import type { IncomingMessage } from 'node:http';
-import { request as httpRequest } from 'node:http';
+import { type IncomingMessage, request as httpRequest } from 'node:http';
 import { gunzipSync } from 'node:zlib';
 import { waitTimeoutMs } from '../support/common/eventually';
-import type { RecordedUser } from './recorded-users';
-import { logIn, recordedUsers } from './recorded-users';
+import { logIn, type RecordedUser, recordedUsers } from './recorded-users';
 import type { Scenario } from './scenario';
-import type { PendingChange } from './scenario/change-requests';
-import { changeRequestStates } from './scenario/change-requests';
+import { changeRequestStates, type PendingChange } from './scenario/change-requests';
 import type { ScenarioApiKey } from './scenario/basics';
 import type { PendingRotation } from './scenario/rotations';
 import type { SsoCredentials } from './scenario/sso';

@@ -4,8 +4,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { eventually } from '../support/common/eventually';
 import { decompress, unpackDirectory } from './archive';
 import { responseDifferences } from './compare-responses';
-import type { RecordedResponse, RecordedExchange, Recording, Tokens } from './recorded-requests';
-import { sendRequest, logInAll } from './recorded-requests';
+import {
+  logInAll,
+  type RecordedExchange,
+  type RecordedResponse,
+  type Recording,
+  sendRequest,
+  type Tokens,
+} from './recorded-requests';
 import { logIn, recordedUsers } from './recorded-users';
 import type { PendingChange } from './scenario/change-requests';
 import type { PendingRotation } from './scenario/rotations';

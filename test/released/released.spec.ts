@@ -2,14 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { settingDefinitions } from '../../apps/server/src/common/settings/settings';
-import type { Setting } from '../../apps/server/src/common/settings/setting';
-import { readSetting } from '../../apps/server/src/common/settings/setting';
+import { readSetting, type Setting } from '../../apps/server/src/common/settings/setting';
 import { releasedBuilds } from '../cluster/builds/released-build';
 import { exactDocument, openApiDocument } from '../support/http/openapi-document';
-import type { CommandSignatures } from './compare-commands';
-import { findCommandBreaks } from './compare-commands';
-import type { ApiDocument } from './compare-documents';
-import { findApiBreaks } from './compare-documents';
+import { type CommandSignatures, findCommandBreaks } from './compare-commands';
+import { type ApiDocument, findApiBreaks } from './compare-documents';
 import { currentCommands } from './current-commands';
 import { newestRelease, releaseNames } from './release-names';
 

@@ -7,15 +7,17 @@ import { SsoSetup } from '../support/access/sso-setup';
 import { eventually } from '../support/common/eventually';
 import { seedAcknowledgements } from './scenario/acknowledgements';
 import { seedChangeHealth } from './scenario/change-health';
-import type { PendingChange } from './scenario/change-requests';
-import { requestsInEveryState, seedChangeRequests, seedEarlierChangeRequests } from './scenario/change-requests';
+import {
+  type PendingChange,
+  requestsInEveryState,
+  seedChangeRequests,
+  seedEarlierChangeRequests,
+} from './scenario/change-requests';
 import { seedChangesets } from './scenario/changesets';
 import { seedEnvironments } from './scenario/environments';
-import type { ScenarioApiKey, SeededSchema } from './scenario/basics';
-import { seedBasics } from './scenario/basics';
+import { type ScenarioApiKey, seedBasics, type SeededSchema } from './scenario/basics';
 import { seedImports } from './scenario/imports';
-import type { RepeatableRequest } from './scenario/idempotent-requests';
-import { seedIdempotentRequests } from './scenario/idempotent-requests';
+import { type RepeatableRequest, seedIdempotentRequests } from './scenario/idempotent-requests';
 import { seedNamedKeys } from './scenario/named-keys';
 import { seedPartialPromotions } from './scenario/partial-promotions';
 import { seedRestartTurns } from './scenario/restart-turns';
@@ -23,20 +25,18 @@ import { seedRestores } from './scenario/restores';
 import { seedRetention } from './scenario/retention';
 import { seedRolloutEvidence, untilRecoveriesEnd } from './scenario/rollout-evidence';
 import { seedRollouts } from './scenario/rollouts';
-import type { PendingRotation } from './scenario/rotations';
-import { seedRotations } from './scenario/rotations';
+import { type PendingRotation, seedRotations } from './scenario/rotations';
 import { seedSecrets } from './scenario/secrets';
 import { seedSharedConfigs } from './scenario/shared-configs';
-import type { SsoCredentials } from './scenario/sso';
-import { seedLeaver, seedSso } from './scenario/sso';
+import { seedLeaver, seedSso, type SsoCredentials } from './scenario/sso';
 import { Seeder } from './scenario/seeder';
 import { seedTeams } from './scenario/teams';
 import { seedOneDayToken, seedTokens } from './scenario/tokens';
 import { seedValueChanges } from './scenario/value-changes';
-import type { SeededWebhook } from './scenario/webhooks';
 import {
   Receivers,
   seedChatWebhook,
+  type SeededWebhook,
   seedFailingWebhook,
   seedThrottledWebhook,
   seedWebhooks,

@@ -1,6 +1,5 @@
 import { sampleUnlessNightly } from '../support/runner/cases';
-import type { StreamEvent } from '../support/delivery/event-stream';
-import { EventStream } from '../support/delivery/event-stream';
+import { EventStream, type StreamEvent } from '../support/delivery/event-stream';
 import { chatWebhookPattern } from './compare-responses';
 import { logInAll, sendRequest } from './recorded-requests';
 import type { Release } from './release';

@@ -8,11 +8,16 @@ import { temporaryDirectory } from '../support/postgres/postgres-directory';
 import { allOperations } from '../support/http/operations';
 import { compress, decompress, packDirectory } from './archive';
 import { currentCommands } from './current-commands';
-import type { RecordedExchange, Recording, Tokens } from './recorded-requests';
-import { sendRequest, logInAll, requestsFor } from './recorded-requests';
+import {
+  logInAll,
+  type RecordedExchange,
+  type Recording,
+  requestsFor,
+  sendRequest,
+  type Tokens,
+} from './recorded-requests';
 import { variablesAt } from './release';
-import { runScenario } from './scenario';
-import type { Scenario } from './scenario';
+import { runScenario, type Scenario } from './scenario';
 import { erasedValue } from './scenario/retention';
 import { scenarioSecretsKeys } from './scenario/secrets';
 

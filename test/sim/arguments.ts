@@ -1,7 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import type { Fault } from './faults';
-import { FAULTS } from './faults';
+import { type Fault, FAULTS } from './faults';
 
 export interface Arguments {
   readonly firstSeed: number;

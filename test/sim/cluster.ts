@@ -1,9 +1,16 @@
-import { configuration, isVoter, memberId, membersOf, nodeOf } from '@config-guardian/raft';
-import type { Configuration, MemberId, Message } from '@config-guardian/raft';
+import {
+  configuration,
+  type Configuration,
+  isVoter,
+  memberId,
+  type MemberId,
+  membersOf,
+  type Message,
+  nodeOf,
+} from '@config-guardian/raft';
 import { Machine } from './machine';
 import { Network } from './network';
-import { World } from './world';
-import type { WorldOptions } from './world';
+import { World, type WorldOptions } from './world';
 
 const SPARES = 2;
 

@@ -1,17 +1,14 @@
-import { memberId } from '@config-guardian/raft';
-import type { Configuration, MemberId, Message } from '@config-guardian/raft';
+import { type Configuration, memberId, type MemberId, type Message } from '@config-guardian/raft';
 import { LogDamaged, LogPoisoned } from '../../libs/raft-node/src/wal/log-damage';
 import { WriteAheadLog } from '../../libs/raft-node/src/wal/write-ahead-log';
 import type { Random } from './random';
 import type { MemberView } from './checker/member-view';
 import { Violation } from './checker/violation';
 import { Database } from './database';
-import { Member } from './member';
-import type { MemberHost } from './member';
+import { Member, type MemberHost } from './member';
 import type { Network } from './network';
 import { WatchedDisk } from './watched-disk';
-import type { World } from './world';
-import { TICK_MS } from './world';
+import { TICK_MS, type World } from './world';
 
 const DIRECTORY = '/log';
 const LOG = { segmentBytes: 8192, frameBytes: 4096 };

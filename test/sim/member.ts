@@ -1,5 +1,12 @@
-import { RawNode } from '@config-guardian/raft';
-import type { Entry, MemberId, Message, Proposal, Ready, Snapshot } from '@config-guardian/raft';
+import {
+  type Entry,
+  type MemberId,
+  type Message,
+  type Proposal,
+  RawNode,
+  type Ready,
+  type Snapshot,
+} from '@config-guardian/raft';
 import type { WriteAheadLog } from '../../libs/raft-node/src/wal/write-ahead-log';
 import type { MemberView } from './checker/member-view';
 import type { Database } from './database';

@@ -8,8 +8,7 @@ import { exportMutants } from '../properties/export-mutants';
 import { mutants as protectionMutants } from '../properties/protection-mutants';
 import { mutants as databaseMutants } from '../properties/shared-database/database-mutants';
 import { fleetMutants } from './fleet/mutants';
-import type { Mutant } from './mutants';
-import { MUTANTS } from './mutants';
+import { type Mutant, MUTANTS } from './mutants';
 import { NODE_MUTANTS } from './node/mutants';
 
 const root = join(__dirname, '..', '..');

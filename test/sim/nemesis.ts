@@ -2,8 +2,7 @@ import type { Random } from './random';
 import type { Cluster } from './cluster';
 import type { Fault } from './faults';
 import type { Machine } from './machine';
-import { RELIABLE } from './network';
-import type { NetworkConditions } from './network';
+import { type NetworkConditions, RELIABLE } from './network';
 import { TICK_MS } from './world';
 
 /**

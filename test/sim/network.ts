@@ -1,5 +1,4 @@
-import { nodeOf } from '@config-guardian/raft';
-import type { Message } from '@config-guardian/raft';
+import { type Message, nodeOf } from '@config-guardian/raft';
 import type { Random } from './random';
 import { describeMessage } from './describe-message';
 import type { World } from './world';

@@ -1,5 +1,11 @@
-import { isJoint, membersOf } from '@config-guardian/raft';
-import type { Configuration, MemberChange, MemberId, MembershipChange } from '@config-guardian/raft';
+import {
+  type Configuration,
+  isJoint,
+  type MemberChange,
+  type MemberId,
+  type MembershipChange,
+  membersOf,
+} from '@config-guardian/raft';
 import type { Random } from './random';
 import type { Cluster } from './cluster';
 import type { Machine } from './machine';

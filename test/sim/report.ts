@@ -1,9 +1,6 @@
-import type { Arguments } from './arguments';
-import { clusterSize } from './arguments';
-import type { Counts, Activity, Fault } from './faults';
-import { addCounts, ACTIVITIES, FAULTS, emptyCounts } from './faults';
-import type { Outcome } from './simulation';
-import { MIN_ELECTIONS } from './simulation';
+import { type Arguments, clusterSize } from './arguments';
+import { ACTIVITIES, type Activity, addCounts, type Counts, emptyCounts, type Fault, FAULTS } from './faults';
+import { MIN_ELECTIONS, type Outcome } from './simulation';
 
 /** The minimum number of events per seed in a full-length run with all faults. */
 const MIN_EVENTS = 20_000;

@@ -1,14 +1,11 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { clusterSize } from './arguments';
-import { readKnownSeeds, writeKnownSeeds } from './seed-records';
-import type { KnownSeeds } from './seed-records';
-import type { Mutant } from './mutants';
-import { MUTANTS } from './mutants';
+import { type KnownSeeds, readKnownSeeds, writeKnownSeeds } from './seed-records';
+import { type Mutant, MUTANTS } from './mutants';
 import { DEFAULT_DURATION_MS } from './node/arguments';
 import { NODE_MUTANTS } from './node/mutants';
-import { inParallel } from './pool';
-import type { SimulationThread } from './pool';
+import { inParallel, type SimulationThread } from './pool';
 
 /**
  * Usage: `npm run sim:mutants [-- --only TEXT] [--every 1] [--seeds 500] [--steps 20000]`. Every mutant must violate an

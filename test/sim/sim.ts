@@ -1,9 +1,7 @@
-import type { Arguments } from './arguments';
-import { clusterSize, readArguments, parseOrPrintUsage, USAGE } from './arguments';
+import { type Arguments, clusterSize, parseOrPrintUsage, readArguments, USAGE } from './arguments';
 import { inParallel } from './pool';
 import { formatFailure, report, Totals } from './report';
-import type { Outcome } from './simulation';
-import { simulate } from './simulation';
+import { type Outcome, simulate } from './simulation';
 
 /** The entry point of `npm run sim`. See `arguments.ts` for the options. */
 async function main(): Promise<void> {

@@ -2,8 +2,7 @@ import type { Configuration, RaftOptions } from '@config-guardian/raft';
 import { Random } from './random';
 import { Checker } from './checker/checker';
 import { EventQueue } from './event-queue';
-import type { Counts, Fault } from './faults';
-import { FAULTS, emptyCounts } from './faults';
+import { type Counts, emptyCounts, type Fault, FAULTS } from './faults';
 
 export interface WorldOptions {
   readonly seed: number;

@@ -1,12 +1,9 @@
 import { MantineProvider } from '@mantine/core';
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
-import type { RenderResult } from '@testing-library/react';
-import { configure, render } from '@testing-library/react';
-import type { UserEvent } from '@testing-library/user-event';
-import { userEvent } from '@testing-library/user-event';
+import { configure, render, type RenderResult } from '@testing-library/react';
+import { type UserEvent, userEvent } from '@testing-library/user-event';
 import type { ReactNode } from 'react';
-import type { User } from '../src/api/login';
-import { login } from '../src/api/login';
+import { login, type User } from '../src/api/login';
 import { dismissAllNotices } from '../src/ui/notices';
 import { theme } from '../src/ui/theme';
 

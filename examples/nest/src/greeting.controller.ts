@@ -1,5 +1,4 @@
-import type { ConfigHandle } from '@config-guardian/nestjs';
-import { InjectConfig } from '@config-guardian/nestjs';
+import { type ConfigHandle, InjectConfig } from '@config-guardian/nestjs';
 import { Controller, Get } from '@nestjs/common';
 
 @Controller()

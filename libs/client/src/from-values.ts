@@ -1,9 +1,7 @@
-import type { Clock } from './common/clock';
-import { systemClock } from './common/clock';
+import { type Clock, systemClock } from './common/clock';
 import { LiveConfigs } from './live-configs';
 import { LiveValues } from './values/live-values';
-import type { AnyConfigs } from './options/options';
-import { toJsonText } from './options/options';
+import { type AnyConfigs, toJsonText } from './options/options';
 import type { ReceivedConfig } from './values/received-config';
 import { Outcomes } from './signals/outcomes';
 import { Trials } from './rollouts/trials';

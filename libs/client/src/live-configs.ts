@@ -3,8 +3,7 @@ import { ConfigError } from './common/config-error';
 import type { ConfigValue } from './common/config-value';
 import type { ConfigChange, Listener, GlobalListener } from './values/listeners';
 import type { LiveValues, Source } from './values/live-values';
-import { rejectOption } from './options/options';
-import type { AnyConfigs } from './options/options';
+import { type AnyConfigs, rejectOption } from './options/options';
 import type { Outcomes } from './signals/outcomes';
 import type { Trials, Validator } from './rollouts/trials';
 

@@ -1,5 +1,4 @@
-import { ConfigError, fromValues } from '../src';
-import type { ConfigChange } from '../src';
+import { type ConfigChange, ConfigError, fromValues } from '../src';
 
 interface Configs {
   readonly checkout: { readonly port: number };

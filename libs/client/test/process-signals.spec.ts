@@ -1,11 +1,8 @@
 import { channel } from 'node:diagnostics_channel';
 import { on, once } from 'node:events';
-import { createServer, get, request as sendRequest } from 'node:http';
-import type { IncomingMessage, ServerResponse } from 'node:http';
-import { connect, constants, createServer as createHttp2Server } from 'node:http2';
-import type { ServerHttp2Stream } from 'node:http2';
-import { connect as connectSocket } from 'node:net';
-import type { AddressInfo, Server } from 'node:net';
+import { createServer, get, type IncomingMessage, request as sendRequest, type ServerResponse } from 'node:http';
+import { connect, constants, createServer as createHttp2Server, type ServerHttp2Stream } from 'node:http2';
+import { type AddressInfo, connect as connectSocket, type Server } from 'node:net';
 import { finished } from 'node:stream/promises';
 import { eventually } from '../../../test/support/common/eventually';
 import { NodeRequests } from '../src/http/node-requests';

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import { EventParser } from '../src/http/event-parser';
-import type { StreamBlock } from '../src/http/event-parser';
+import { EventParser, type StreamBlock } from '../src/http/event-parser';
 import { ConfigValue } from '../src/common/config-value';
 import { parseChanges, parseConfig, parseProject } from '../src/values/received-config';
 

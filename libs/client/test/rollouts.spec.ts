@@ -2,8 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually } from '../../../test/support/common/eventually';
-import type { ConnectOptions, LiveConfigs } from '../src';
-import { fromValues } from '../src';
+import { type ConnectOptions, fromValues, type LiveConfigs } from '../src';
 import { ClientFixture } from './client-fixture';
 import type { ScriptedNode } from './scripted-node';
 

@@ -1,5 +1,4 @@
-import type { CommittedEntry, LogConsumer } from '@config-guardian/raft-node';
-import { Watermark } from '@config-guardian/raft-node';
+import { type CommittedEntry, type LogConsumer, Watermark } from '@config-guardian/raft-node';
 import type { Batch } from './batch';
 
 /** The limit on commands waiting to be applied. Fetching pauses above it and resumes at half of it. */

@@ -1,7 +1,6 @@
 import type { ClientConfig } from 'pg';
 import type { DatabaseLogTiming } from './options';
-import { Session } from './session';
-import type { Server } from './session';
+import { type Server, Session } from './session';
 import { findBackend } from './statements';
 
 /**

@@ -1,21 +1,21 @@
-import type {
-  Leadership,
-  LogConsumer,
-  LogIdentity,
-  LogStatus,
-  PeerIdentity,
-  ProposalResult,
-  ReplicatedLog,
-  WaitOptions,
+import {
+  type Leadership,
+  type LogConsumer,
+  LogError,
+  type LogIdentity,
+  type LogStatus,
+  memberId,
+  PeerError,
+  type PeerIdentity,
+  type ProposalResult,
+  type ReplicatedLog,
+  type WaitOptions,
 } from '@config-guardian/raft-node';
-import { LogError, memberId, PeerError } from '@config-guardian/raft-node';
 import { Applier } from './applier';
 import { ReadConfirmer } from './read-confirmer';
-import { Connections } from './connections';
-import type { Purpose } from './connections';
+import { Connections, type Purpose } from './connections';
 import { Feed, StateReloadRequired } from './feed';
-import { defaultTimeoutMs } from './options';
-import type { DatabaseLogLimits, DatabaseLogOptions, DatabaseLogTiming } from './options';
+import { type DatabaseLogLimits, type DatabaseLogOptions, type DatabaseLogTiming, defaultTimeoutMs } from './options';
 import { Throttle } from './throttle';
 import { Proposer } from './proposer';
 import { ReplicaMessages } from './replica-messages';

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createTestDatabase } from '../../../test/support/postgres/postgres';
-import type { TestDatabase } from '../../../test/support/postgres/postgres';
+import { createTestDatabase, type TestDatabase } from '../../../test/support/postgres/postgres';
 import { queryOnce } from '../../../test/support/postgres/postgres-directory';
 import { prepareDatabaseLog } from './open-database-log';
 

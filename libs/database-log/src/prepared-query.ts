@@ -1,5 +1,4 @@
-import { Query } from 'pg';
-import type { Connection } from 'pg';
+import { type Connection, Query } from 'pg';
 
 /** A statement that is prepared once per connection. */
 export interface Statement {

@@ -1,10 +1,7 @@
-import type { ProposalResult } from '@config-guardian/raft-node';
-import { LogError } from '@config-guardian/raft-node';
-import { packCommands } from './batch';
-import type { Batch } from './batch';
+import { LogError, type ProposalResult } from '@config-guardian/raft-node';
+import { type Batch, packCommands } from './batch';
 import { formatServer } from './connections';
-import { StateReloadRequired } from './feed';
-import type { Feed } from './feed';
+import { type Feed, StateReloadRequired } from './feed';
 import type { DatabaseLogLimits } from './options';
 import type { Throttle } from './throttle';
 import type { Row } from './prepared-query';

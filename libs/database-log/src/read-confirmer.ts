@@ -1,9 +1,7 @@
 import { LogError } from '@config-guardian/raft-node';
-import { parseBatch } from './batch';
-import type { Batch } from './batch';
+import { type Batch, parseBatch } from './batch';
 import { formatServer } from './connections';
-import { StateReloadRequired } from './feed';
-import type { Feed } from './feed';
+import { type Feed, StateReloadRequired } from './feed';
 import type { DatabaseLogLimits, DatabaseLogTiming } from './options';
 import type { Row } from './prepared-query';
 import { randomBatchId } from './random-batch-id';

@@ -1,5 +1,4 @@
-import type { PeerIdentity } from '@config-guardian/raft-node';
-import { PeerError } from '@config-guardian/raft-node';
+import { PeerError, type PeerIdentity } from '@config-guardian/raft-node';
 import { randomUUID } from 'node:crypto';
 import type { Row } from './prepared-query';
 import type { Session } from './session';

@@ -1,5 +1,4 @@
-import type { Leadership, PeerIdentity } from '@config-guardian/raft-node';
-import { LogError, memberId } from '@config-guardian/raft-node';
+import { type Leadership, LogError, memberId, type PeerIdentity } from '@config-guardian/raft-node';
 import type { DatabaseLogTiming, ReplicaIdentity } from './options';
 import type { Row } from './prepared-query';
 import type { Session } from './session';

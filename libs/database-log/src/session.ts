@@ -1,7 +1,5 @@
-import { Client } from 'pg';
-import type { ClientConfig } from 'pg';
-import { PreparedQuery } from './prepared-query';
-import type { Row, Statement } from './prepared-query';
+import { Client, type ClientConfig } from 'pg';
+import { PreparedQuery, type Row, type Statement } from './prepared-query';
 
 /** Identifies a primary. A promoted standby keeps the system ID and starts a new timeline. */
 export interface Server {

@@ -1,5 +1,4 @@
-import type { LogIdentity, LogMember, LogStatus } from '@config-guardian/raft-node';
-import { memberId } from '@config-guardian/raft-node';
+import { type LogIdentity, type LogMember, type LogStatus, memberId } from '@config-guardian/raft-node';
 import type { Replicas } from './replicas';
 
 /** This replica's position in the log. */

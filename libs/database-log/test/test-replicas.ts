@@ -1,8 +1,7 @@
 import { Client } from 'pg';
 import { RecordingConsumer } from '../../raft-node/test/recording-consumer';
 import { eventually, waitTimeoutMs } from '../../../test/support/common/eventually';
-import type { TestDatabase } from '../../../test/support/postgres/postgres';
-import { createTestDatabase } from '../../../test/support/postgres/postgres';
+import { createTestDatabase, type TestDatabase } from '../../../test/support/postgres/postgres';
 import { openDatabaseLog } from '../src/open-database-log';
 import type { DatabaseLog } from '../src/database-log';
 import type { DatabaseLogOptions } from '../src/options';

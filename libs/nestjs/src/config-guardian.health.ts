@@ -1,5 +1,4 @@
-import { LiveConfigs } from '@config-guardian/client';
-import type { Status } from '@config-guardian/client';
+import { LiveConfigs, type Status } from '@config-guardian/client';
 import { Inject, Injectable } from '@nestjs/common';
 
 /** A health indicator result in the format of `@nestjs/terminus`. */

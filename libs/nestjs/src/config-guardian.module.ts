@@ -1,7 +1,13 @@
-import { connect, LiveConfigs } from '@config-guardian/client';
-import type { AnyConfigs, ConnectOptions } from '@config-guardian/client';
-import { Inject, Logger, Module } from '@nestjs/common';
-import type { DynamicModule, FactoryProvider, ModuleMetadata, OnApplicationShutdown } from '@nestjs/common';
+import { type AnyConfigs, connect, type ConnectOptions, LiveConfigs } from '@config-guardian/client';
+import {
+  type DynamicModule,
+  type FactoryProvider,
+  Inject,
+  Logger,
+  Module,
+  type ModuleMetadata,
+  type OnApplicationShutdown,
+} from '@nestjs/common';
 import { ConfigGuardianHealth } from './config-guardian.health';
 import { ConfigHandle, configToken } from './config-handle';
 

@@ -1,6 +1,5 @@
 import { fromValues, LiveConfigs } from '@config-guardian/client';
-import { Controller, Get, Inject, Injectable, Module } from '@nestjs/common';
-import type { INestApplication } from '@nestjs/common';
+import { Controller, Get, type INestApplication, Inject, Injectable, Module } from '@nestjs/common';
 import { HealthCheck, HealthCheckService, TerminusModule } from '@nestjs/terminus';
 import { Test } from '@nestjs/testing';
 import request from 'supertest';

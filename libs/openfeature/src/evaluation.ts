@@ -3,10 +3,10 @@ import {
   FlagNotFoundError,
   InvalidContextError,
   ParseError,
+  type ResolutionDetails,
   StandardResolutionReasons,
   TypeMismatchError,
 } from '@openfeature/server-sdk';
-import type { ResolutionDetails } from '@openfeature/server-sdk';
 import { isContainer, parseFlag, valueAt } from './flag-path';
 
 export type FlagType = 'boolean' | 'string' | 'number' | 'object';

@@ -1,7 +1,5 @@
-import type { LiveConfigs } from '@config-guardian/client';
-import { fromValues } from '@config-guardian/client';
-import { OpenFeature, ProviderEvents, ProviderStatus } from '@openfeature/server-sdk';
-import type { Client, JsonValue } from '@openfeature/server-sdk';
+import { fromValues, type LiveConfigs } from '@config-guardian/client';
+import { type Client, type JsonValue, OpenFeature, ProviderEvents, ProviderStatus } from '@openfeature/server-sdk';
 import { findDisagreements, flagConfigs, reasonVectors } from '../../../test/conformance/flag-vectors';
 import { eventually } from '../../../test/support/common/eventually';
 import { ScriptedNode } from '../../client/test/scripted-node';

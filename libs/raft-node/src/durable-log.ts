@@ -1,7 +1,6 @@
 import type { FileSystem } from './disk/file-system';
 import type { Configuration, HardState, LogEntry, LogIdentity, SnapshotMark } from './wal/record';
-import type { WalOptions } from './wal/write-ahead-log';
-import { WriteAheadLog } from './wal/write-ahead-log';
+import { type WalOptions, WriteAheadLog } from './wal/write-ahead-log';
 
 /** The state of a log at the time it was opened. */
 export interface OpenedLog {

@@ -1,5 +1,4 @@
-import { checkEntry } from '@config-guardian/raft';
-import type { Configuration, Entry } from '@config-guardian/raft';
+import { checkEntry, type Configuration, type Entry } from '@config-guardian/raft';
 import type { LogEntry } from './wal/record';
 
 export function toLogEntry(entry: Entry): LogEntry {

@@ -1,10 +1,7 @@
-import type { MessagePort } from 'node:worker_threads';
-import { parentPort, workerData } from 'node:worker_threads';
-import type { LockWatch } from './disk/directory-lock';
-import { watchLock } from './disk/directory-lock';
+import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
+import { type LockWatch, watchLock } from './disk/directory-lock';
 import { RealFileSystem } from './disk/real-file-system';
-import type { OpenLogOptions, OpenedLog } from './durable-log';
-import { describeLog, openOrCreate } from './durable-log';
+import { describeLog, type OpenedLog, type OpenLogOptions, openOrCreate } from './durable-log';
 import { LogDamaged } from './wal/log-damage';
 import type { HardState, SnapshotMark } from './wal/record';
 import { encodeEntries } from './wal/record-codec';

@@ -1,23 +1,19 @@
 import { configuration as noMembers } from '@config-guardian/raft';
 import { randomBytes } from 'node:crypto';
-import type { Clock } from './clock';
-import { systemClock } from './clock';
+import { type Clock, systemClock } from './clock';
 import type { FileSystem } from './disk/file-system';
 import { RealFileSystem } from './disk/real-file-system';
-import type { LogLimits } from './driver/limits';
-import { DEFAULT_LIMITS } from './driver/limits';
+import { DEFAULT_LIMITS, type LogLimits } from './driver/limits';
 import type { ObserveWrite } from './driver/log-writer';
 import type { Timing } from './driver/running-member';
-import type { DurableLog, OpenLogOptions } from './durable-log';
-import { InlineLog } from './durable-log';
+import { type DurableLog, InlineLog, type OpenLogOptions } from './durable-log';
 import { encodeConfiguration } from './entry-codec';
 import type { InitialLog } from './formation/formation-plan';
 import { LogMismatch } from './log-mismatch';
 import { LogThread } from './log-thread';
 import { RaftLog } from './raft-log';
 import type { Transport } from './transport/transport';
-import type { WalOptions } from './wal/write-ahead-log';
-import { DEFAULT_WAL_OPTIONS, WriteAheadLog } from './wal/write-ahead-log';
+import { DEFAULT_WAL_OPTIONS, type WalOptions, WriteAheadLog } from './wal/write-ahead-log';
 
 export interface RaftLogOptions {
   /** The log's directory. No other process may have it open. */

@@ -1,7 +1,5 @@
-import { configuration } from '@config-guardian/raft';
-import type { MemberChange, MembershipChange } from '@config-guardian/raft';
-import type { Cluster, ClusterNode } from '../test/test-cluster';
-import { aCluster, codeOf, timesApplied } from '../test/test-cluster';
+import { configuration, type MemberChange, type MembershipChange } from '@config-guardian/raft';
+import { aCluster, type Cluster, type ClusterNode, codeOf, timesApplied } from '../test/test-cluster';
 import { bytes } from '../test/recording-consumer';
 import type { LogError } from './replicated-log';
 

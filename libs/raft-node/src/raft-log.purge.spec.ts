@@ -1,7 +1,6 @@
 import { configuration } from '@config-guardian/raft';
 import { bytes, RecordingConsumer } from '../test/recording-consumer';
-import type { ClusterNode } from '../test/test-cluster';
-import { aCluster, aNode } from '../test/test-cluster';
+import { aCluster, aNode, type ClusterNode } from '../test/test-cluster';
 import { DEFAULT_LIMITS } from './driver/limits';
 
 const marked = 'must-not-survive';

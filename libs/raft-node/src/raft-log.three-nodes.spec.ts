@@ -1,6 +1,5 @@
 import { configuration } from '@config-guardian/raft';
-import type { Cluster, ClusterNode } from '../test/test-cluster';
-import { aCluster, codeOf, timesApplied } from '../test/test-cluster';
+import { aCluster, type Cluster, type ClusterNode, codeOf, timesApplied } from '../test/test-cluster';
 import { bytes, RecordingConsumer } from '../test/recording-consumer';
 import { LogMismatch } from './log-mismatch';
 import type { LogError, Leadership } from './replicated-log';

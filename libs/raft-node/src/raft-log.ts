@@ -1,23 +1,26 @@
-import { CommitLost, EntriesLost, memberId } from '@config-guardian/raft';
-import type { MembershipChange, MemberId } from '@config-guardian/raft';
+import { CommitLost, EntriesLost, memberId, type MemberId, type MembershipChange } from '@config-guardian/raft';
 import type { Clock } from './clock';
 import { readLog } from './driver/boot';
-import { sendToLeader } from './driver/leader-requests';
-import type { LeaderRequest } from './driver/leader-requests';
+import { type LeaderRequest, sendToLeader } from './driver/leader-requests';
 import { LeaderView } from './driver/leader-view';
-import type { LogLimits } from './driver/limits';
 import type { ObserveWrite } from './driver/log-writer';
-import { DEFAULT_TIMEOUT_MS } from './driver/limits';
+import { DEFAULT_TIMEOUT_MS, type LogLimits } from './driver/limits';
 import { PeerHandlers } from './driver/peer-handlers';
-import { RunningMember } from './driver/running-member';
-import type { Timing } from './driver/running-member';
+import { RunningMember, type Timing } from './driver/running-member';
 import { DatabaseRebuild } from './driver/snapshots/database-rebuild';
 import { openedStatus, runningStatus } from './driver/status';
 import type { Unlock } from './disk/file-system';
 import type { DurableLog, OpenedLog } from './durable-log';
 import { LogMismatch } from './log-mismatch';
-import type { Leadership, LogConsumer, LogStatus, ProposalResult, ReplicatedLog, WaitOptions } from './replicated-log';
-import { LogError } from './replicated-log';
+import {
+  type Leadership,
+  type LogConsumer,
+  LogError,
+  type LogStatus,
+  type ProposalResult,
+  type ReplicatedLog,
+  type WaitOptions,
+} from './replicated-log';
 import type { Transport, TransportHandlers } from './transport/transport';
 import type { LogIdentity } from './wal/record';
 

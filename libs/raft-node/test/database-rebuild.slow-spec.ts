@@ -9,8 +9,7 @@ import {
   withSnapshots,
   write,
 } from './snapshot-cluster';
-import type { Cluster, ClusterNode } from './test-cluster';
-import { codeOf } from './test-cluster';
+import { type Cluster, type ClusterNode, codeOf } from './test-cluster';
 
 afterEach(closeClusters);
 

@@ -1,7 +1,5 @@
-import type { Leadership, ReplicatedLog } from '../src/replicated-log';
-import { LogError } from '../src/replicated-log';
-import { bytes } from './recording-consumer';
-import type { RecordingConsumer } from './recording-consumer';
+import { type Leadership, LogError, type ReplicatedLog } from '../src/replicated-log';
+import { bytes, type RecordingConsumer } from './recording-consumer';
 
 /** One node or replica of a log under test. */
 export interface LogMember {

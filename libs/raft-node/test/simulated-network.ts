@@ -1,7 +1,11 @@
-import { nodeOf } from '@config-guardian/raft';
-import type { Message } from '@config-guardian/raft';
-import type { PeerIdentity, RequestOptions, Transport, TransportHandlers } from '../src/transport/transport';
-import { PeerError } from '../src/transport/transport';
+import { type Message, nodeOf } from '@config-guardian/raft';
+import {
+  PeerError,
+  type PeerIdentity,
+  type RequestOptions,
+  type Transport,
+  type TransportHandlers,
+} from '../src/transport/transport';
 import type { VirtualClock } from './virtual-clock';
 
 const DELAY_MS = 1;

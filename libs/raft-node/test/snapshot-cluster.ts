@@ -4,8 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FileSnapshots } from './file-snapshots';
 import { bytes } from './recording-consumer';
-import type { ClusterNode } from './test-cluster';
-import { Cluster } from './test-cluster';
+import { Cluster, type ClusterNode } from './test-cluster';
 
 const openClusters: Cluster[] = [];
 export const snapshotsOf = new Map<ClusterNode, FileSnapshots>();

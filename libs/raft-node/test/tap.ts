@@ -1,5 +1,4 @@
-import type { Server, Socket } from 'node:net';
-import { connect, createServer } from 'node:net';
+import { connect, createServer, type Server, type Socket } from 'node:net';
 import { parseAddress } from '../src/transport/address';
 
 /** One connection through a Tap. Records the traffic and lets a test tamper with it. */

@@ -1,5 +1,4 @@
-import type { KeyObject } from 'node:crypto';
-import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
+import { generateKeyPairSync, type KeyObject, randomBytes, sign } from 'node:crypto';
 
 /** Builds X.509 certificates for tests using only Node. A DER value is a tag, a length and content (ITU-T X.690). */
 function der(tag: number, ...parts: readonly Buffer[]): Buffer {

@@ -1,11 +1,9 @@
-import { configuration, memberId } from '@config-guardian/raft';
-import type { Configuration, MemberId } from '@config-guardian/raft';
+import { configuration, type Configuration, memberId, type MemberId } from '@config-guardian/raft';
 import { join } from 'node:path';
 import { SimulatedDisk } from '../src/disk/simulated-disk';
 import { StallableFileSystem } from '../src/disk/stallable-file-system';
 import { seededRandom } from '../src/disk/seeded-random';
-import type { RaftLogOptions } from '../src/open-raft-log';
-import { openRaftLog } from '../src/open-raft-log';
+import { openRaftLog, type RaftLogOptions } from '../src/open-raft-log';
 import type { RaftLog } from '../src/raft-log';
 import { LogError } from '../src/replicated-log';
 import type { PeerIdentity } from '../src/transport/transport';

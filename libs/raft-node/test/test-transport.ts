@@ -1,8 +1,6 @@
-import type { AppendMessage, Message } from '@config-guardian/raft';
-import { memberId } from '@config-guardian/raft';
+import { type AppendMessage, memberId, type Message } from '@config-guardian/raft';
 import { eventually } from '../../../test/support/common/eventually';
-import type { TcpTransportOptions } from '../src/transport/tcp-transport';
-import { TcpTransport } from '../src/transport/tcp-transport';
+import { TcpTransport, type TcpTransportOptions } from '../src/transport/tcp-transport';
 import type { PeerIdentity, ReplacementNotice, TransportHandlers } from '../src/transport/transport';
 import type { TransportLimits } from '../src/transport/transport-limits';
 

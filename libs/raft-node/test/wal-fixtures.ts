@@ -5,8 +5,7 @@ import type { FileSystem } from '../src/disk/file-system';
 import { RealFileSystem } from '../src/disk/real-file-system';
 import { SimulatedDisk } from '../src/disk/simulated-disk';
 import type { LogEntry, LogIdentity } from '../src/wal/record';
-import type { WalOptions } from '../src/wal/write-ahead-log';
-import { WriteAheadLog } from '../src/wal/write-ahead-log';
+import { type WalOptions, WriteAheadLog } from '../src/wal/write-ahead-log';
 
 export const IDENTITY: LogIdentity = { clusterId: 'cluster-1', nodeId: 'node-1', incarnation: 'life-1' };
 export const SMALL_WAL_OPTIONS: WalOptions = { segmentBytes: 4096, frameBytes: 1024 };

@@ -1,5 +1,4 @@
-import { isJoint } from './configuration';
-import type { Configuration } from './configuration';
+import { type Configuration, isJoint } from './configuration';
 import type { Entry } from './entry';
 import type { MemberId } from './identity';
 import { leaveJoint } from './membership';

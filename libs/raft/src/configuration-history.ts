@@ -1,5 +1,4 @@
-import type { Configuration } from './configuration';
-import { isVoter } from './configuration';
+import { type Configuration, isVoter } from './configuration';
 import type { Entry } from './entry';
 import type { MemberId } from './identity';
 

@@ -1,10 +1,8 @@
 import { appendAsLeader, appendConfiguration, committedInTerm } from './commit';
-import { entryOverhead, entrySize } from './entry';
-import type { Entry } from './entry';
+import { type Entry, entryOverhead, entrySize } from './entry';
 import type { MemberId } from './identity';
 import { applyChange } from './membership';
-import { refuse } from './membership-change';
-import type { MembershipChange, Proposal, Refused } from './membership-change';
+import { type MembershipChange, type Proposal, refuse, type Refused } from './membership-change';
 import { sendTimeoutNow } from './acknowledgement';
 import { jointVote } from './quorum';
 import type { RaftState } from './raft-state';

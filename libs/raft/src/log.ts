@@ -1,5 +1,4 @@
-import { entrySize, endOfFittingEntries } from './entry';
-import type { Entry, Position } from './entry';
+import { endOfFittingEntries, type Entry, entrySize, type Position } from './entry';
 import { CommitLost, EntriesLost, invariant } from './errors';
 import { UnstableLog } from './log-unstable';
 import type { LogStorage, Snapshot } from './storage';

@@ -1,10 +1,7 @@
-import { isJoint } from './configuration';
+import { type Configuration, isJoint } from './configuration';
 import { invariant } from './errors';
-import type { Configuration } from './configuration';
-import type { MemberId } from './identity';
-import { nodeOf } from './identity';
-import { refuse } from './membership-change';
-import type { MemberChange, MembershipChange, Refused } from './membership-change';
+import { type MemberId, nodeOf } from './identity';
+import { type MemberChange, type MembershipChange, refuse, type Refused } from './membership-change';
 
 /** Returns the configuration that results from a change, or the reason why the change is not allowed. */
 export function applyChange(current: Configuration, change: MembershipChange): Configuration | Refused {

@@ -1,7 +1,5 @@
-import { configuration } from './configuration';
-import type { Configuration } from './configuration';
-import { endOfFittingEntries } from './entry';
-import type { Entry, Position } from './entry';
+import { configuration, type Configuration } from './configuration';
+import { endOfFittingEntries, type Entry, type Position } from './entry';
 import { invariant } from './errors';
 import type { Ready } from './ready';
 import type { HardState, InitialState, LogStorage, Snapshot } from './storage';

@@ -1,6 +1,5 @@
 import type { Configuration } from './configuration';
-import { maxTermOrIndex } from './entry';
-import type { Entry } from './entry';
+import { type Entry, maxTermOrIndex } from './entry';
 import type { Message } from './messages';
 import type { Snapshot } from './storage';
 

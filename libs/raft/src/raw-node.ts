@@ -6,13 +6,11 @@ import { reportSnapshot, reportUnreachable } from './acknowledgement';
 import { propose, proposeConfChange, releaseUncommitted, transferLeadership } from './leader';
 import type { MembershipChange, Proposal, Refused } from './membership-change';
 import type { Message } from './messages';
-import { withDefaults } from './options';
-import type { RaftOptions } from './options';
+import { type RaftOptions, withDefaults } from './options';
 import { flush, onLogPersisted, step, tick } from './raft';
 import { RaftState } from './raft-state';
 import type { Ready, SoftState, StorageReceipt } from './ready';
-import { statusOf } from './status';
-import type { Status } from './status';
+import { type Status, statusOf } from './status';
 import type { HardState } from './storage';
 
 /** Messages that may be sent once the write with this sequence number is durable. */

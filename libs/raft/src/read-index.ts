@@ -1,7 +1,6 @@
 import type { Configuration } from './configuration';
 import type { MemberId } from './identity';
-import { refuse } from './membership-change';
-import type { Refused } from './membership-change';
+import { refuse, type Refused } from './membership-change';
 import type { HeartbeatResponse, Message, ReadIndexMessage, ReadIndexResponse } from './messages';
 import { jointIndex } from './quorum';
 import type { ReadState, Role } from './ready';

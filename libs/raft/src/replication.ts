@@ -1,5 +1,4 @@
-import { entrySize } from './entry';
-import type { Entry } from './entry';
+import { type Entry, entrySize } from './entry';
 import type { MemberId } from './identity';
 import type { Progress } from './progress';
 import type { RaftState } from './raft-state';

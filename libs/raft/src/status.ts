@@ -1,5 +1,4 @@
-import { isLearner } from './configuration';
-import type { Configuration } from './configuration';
+import { type Configuration, isLearner } from './configuration';
 import type { MemberId } from './identity';
 import type { Progress, ProgressState } from './progress';
 import type { RaftState } from './raft-state';

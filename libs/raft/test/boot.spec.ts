@@ -1,13 +1,14 @@
 import {
   checkMessage,
-  configuration,
   CommitLost,
+  configuration,
   EntriesLost,
+  type Entry,
   MemoryStorage,
   RaftInvariantError,
+  type RaftOptions,
   RawNode,
 } from '@config-guardian/raft';
-import type { Entry, RaftOptions } from '@config-guardian/raft';
 import { maxTermOrIndex } from '../src/entry';
 import { withDefaults } from '../src/options';
 

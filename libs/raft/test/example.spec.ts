@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { configuration, MemoryStorage, RawNode } from '@config-guardian/raft';
-import type { Entry, Message } from '@config-guardian/raft';
+import { configuration, type Entry, MemoryStorage, type Message, RawNode } from '@config-guardian/raft';
 
 /** A complete driver for a single-node group. The loop is exactly the one shown in DESIGN.md. */
 test('a driver takes ten lines: write, send, apply and advance while there is work', () => {

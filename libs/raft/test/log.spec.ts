@@ -1,8 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import * as fc from 'fast-check';
-import { configuration, entrySize, MemoryStorage } from '@config-guardian/raft';
-import type { Entry } from '@config-guardian/raft';
+import { configuration, type Entry, entrySize, MemoryStorage } from '@config-guardian/raft';
 import { cases } from '../../../test/support/runner/cases';
 import { Inflights } from '../src/inflights';
 import { RaftLog } from '../src/log';

@@ -1,6 +1,12 @@
 import * as fc from 'fast-check';
-import { configuration, isJoint, membersOf } from '@config-guardian/raft';
-import type { Configuration, MemberChange, MembershipChange } from '@config-guardian/raft';
+import {
+  configuration,
+  type Configuration,
+  isJoint,
+  type MemberChange,
+  type MembershipChange,
+  membersOf,
+} from '@config-guardian/raft';
 import { applyChange, leaveJoint } from '../src/membership';
 
 const names = ['a', 'b', 'c', 'd', 'e', 'f'];

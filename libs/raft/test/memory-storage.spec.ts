@@ -1,5 +1,4 @@
-import { MemoryStorage } from '@config-guardian/raft';
-import type { Configuration } from '@config-guardian/raft';
+import { type Configuration, MemoryStorage } from '@config-guardian/raft';
 import { logStorageContract } from './log-storage.contract';
 
 logStorageContract('memory', (initialConfiguration: Configuration) => {

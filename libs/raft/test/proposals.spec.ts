@@ -1,5 +1,4 @@
-import { configuration, entryOverhead, MemoryStorage, RawNode } from '@config-guardian/raft';
-import type { RaftOptions } from '@config-guardian/raft';
+import { configuration, entryOverhead, MemoryStorage, type RaftOptions, RawNode } from '@config-guardian/raft';
 
 /** The leader of a three-member group whose followers never acknowledge, so nothing is ever committed. */
 function anIsolatedLeader(options: Partial<RaftOptions> = {}): RawNode {

@@ -2,8 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { Random } from '../../sim/random';
 import type { Administrator } from '../clients/administrator';
 import type { TestedProject, Target } from '../clients/config-client';
-import type { NodeResponse, Reply } from '../clients/request';
-import { send } from '../clients/request';
+import { type NodeResponse, type Reply, send } from '../clients/request';
 import type { ClusterNode } from '../processes/cluster-node';
 import type { ProtectionHistory } from './protection-checker';
 

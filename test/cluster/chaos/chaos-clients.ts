@@ -1,8 +1,7 @@
 import { eventually } from '../../support/common/eventually';
 import { ResumingWatcher } from '../clients/resuming-watcher';
 import { RetryingReader } from '../clients/retrying-reader';
-import type { RetryingWriter } from '../clients/retrying-writer';
-import { startWriters, stopAndVerify } from '../clients/retrying-writer';
+import { type RetryingWriter, startWriters, stopAndVerify } from '../clients/retrying-writer';
 import { createProject } from '../clients/workload';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
 import { Availability } from './availability';

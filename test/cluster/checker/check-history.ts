@@ -1,11 +1,8 @@
 import { groupBy } from '../../../apps/server/src/common/group-by';
-import { defaultLimit, searchLinearization } from './linearizability';
-import type { Verdict } from './linearizability';
-import { isUnknown } from './operation';
-import type { Operation } from './operation';
+import { defaultLimit, searchLinearization, type Verdict } from './linearizability';
+import { isUnknown, type Operation } from './operation';
 import { explainFailure } from './explain-failure';
-import { versionedConfig } from './versioned-config';
-import type { ConfigState } from './versioned-config';
+import { type ConfigState, versionedConfig } from './versioned-config';
 
 export interface CheckedHistory {
   readonly operations: number;

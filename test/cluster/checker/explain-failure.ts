@@ -1,6 +1,5 @@
 import type { FailingPrefix } from './check-history';
-import { isUnknown } from './operation';
-import type { Operation } from './operation';
+import { isUnknown, type Operation } from './operation';
 
 const maxHistoryLines = 40;
 const maxOrderLines = 8;

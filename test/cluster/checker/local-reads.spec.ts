@@ -1,6 +1,5 @@
 import { parseHistory } from './history-notation';
-import { checkLocalReads } from './local-reads';
-import type { IndexedChange, LocalRead } from './local-reads';
+import { checkLocalReads, type IndexedChange, type LocalRead } from './local-reads';
 
 const changes: readonly IndexedChange[] = parseHistory(`
   p 0-1 create a -> done 1

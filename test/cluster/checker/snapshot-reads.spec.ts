@@ -1,5 +1,10 @@
-import type { AcknowledgedChangeset, ChangedItem, PossibleDeletion, SnapshotRead } from './snapshot-reads';
-import { checkSnapshotReads } from './snapshot-reads';
+import {
+  type AcknowledgedChangeset,
+  type ChangedItem,
+  checkSnapshotReads,
+  type PossibleDeletion,
+  type SnapshotRead,
+} from './snapshot-reads';
 
 const aChangeset = (a: ChangedItem['operation'], b: ChangedItem['operation']): AcknowledgedChangeset => ({
   client: 'writer',

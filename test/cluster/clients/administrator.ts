@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { eventually } from '../../support/common/eventually';
 import { hangTimeoutMs } from '../timeout';
-import type { NodeResponse, Reply } from './request';
-import { isAmbiguous, isRetryable, replyText, send } from './request';
+import { isAmbiguous, isRetryable, type NodeResponse, type Reply, replyText, send } from './request';
 
 export const adminEmail = 'admin@example.com';
 export const adminPassword = 'correct horse battery';

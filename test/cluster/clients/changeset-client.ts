@@ -5,8 +5,7 @@ import type { TestedProject, Target } from './config-client';
 import type { Action } from '../checker/operation';
 import type { ChangedItem } from '../checker/snapshot-reads';
 import type { PendingCall, HistoryRecorder } from './history-recorder';
-import type { Reply } from './request';
-import { codeOf, isAmbiguous, isRetryable, replyText, send } from './request';
+import { codeOf, isAmbiguous, isRetryable, type Reply, replyText, send } from './request';
 
 interface ConfigVersion {
   readonly key: string;

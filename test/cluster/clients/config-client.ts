@@ -5,8 +5,7 @@ import type { Action, Operation } from '../checker/operation';
 import type { Administrator } from './administrator';
 import type { HistoryRecorder } from './history-recorder';
 import { outcomeOf } from './outcomes';
-import type { NodeResponse, Reply } from './request';
-import { indexOf, isAmbiguous, isRetryable, replyText, send } from './request';
+import { indexOf, isAmbiguous, isRetryable, type NodeResponse, type Reply, replyText, send } from './request';
 
 /** The project under test, with everything that clients need to access it. */
 export interface TestedProject {

@@ -1,6 +1,5 @@
 import type { Action, Outcome } from '../checker/operation';
-import type { NodeResponse } from './request';
-import { codeOf } from './request';
+import { codeOf, type NodeResponse } from './request';
 
 /**
  * Converts an API response to an outcome for the checker. Returns undefined if the API does not specify this response.

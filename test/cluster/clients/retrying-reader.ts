@@ -2,9 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../../support/common/eventually';
 import { hangTimeoutMs } from '../timeout';
 import type { TestedProject } from './config-client';
-import type { NodeResponse } from './request';
 import { waitForNextTurn } from './pace';
-import { isAmbiguous, isRetryable, replyText, send } from './request';
+import { isAmbiguous, isRetryable, type NodeResponse, replyText, send } from './request';
 import type { RetryingWriter, WriterOptions } from './retrying-writer';
 
 const defaults = { timeoutMs: hangTimeoutMs, requestMs: 3_000, paceMs: 5 };

@@ -2,9 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { hangTimeoutMs } from '../timeout';
 import type { Administrator } from './administrator';
 import type { TestedProject } from './config-client';
-import type { NodeResponse } from './request';
 import { waitForNextTurn } from './pace';
-import { indexOf, isAmbiguous, isRetryable, replyText } from './request';
+import { indexOf, isAmbiguous, isRetryable, type NodeResponse, replyText } from './request';
 
 export interface WriterOptions {
   /** A write fails if it is not acknowledged within this time. */

@@ -1,5 +1,4 @@
-import { connect } from '../../../libs/client/src';
-import type { ConfigChange, LiveConfigs } from '../../../libs/client/src';
+import { type ConfigChange, connect, type LiveConfigs } from '../../../libs/client/src';
 import { SentRequests } from '../../../libs/client/test/sent-requests';
 
 type CounterConfigs = Record<string, { readonly n: number }>;

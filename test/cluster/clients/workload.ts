@@ -5,8 +5,7 @@ import { isUnknown } from '../checker/operation';
 import { checkSnapshotReads } from '../checker/snapshot-reads';
 import type { Administrator } from './administrator';
 import { ChangesetClient } from './changeset-client';
-import type { TestedProject, Target } from './config-client';
-import { ConfigClient } from './config-client';
+import { ConfigClient, type Target, type TestedProject } from './config-client';
 import { HistoryRecorder } from './history-recorder';
 
 export interface WorkCounts {

@@ -2,8 +2,7 @@ import { eventually } from '../../support/common/eventually';
 import { cpuStallTimeMs } from '../../support/common/cpu-pressure';
 import { queryOnce } from '../../support/postgres/postgres-directory';
 import type { OldPrimary, PostgresPair } from '../../support/postgres/postgres-pair';
-import { startWriters, stopAndVerify } from '../clients/retrying-writer';
-import type { RetryingWriter } from '../clients/retrying-writer';
+import { type RetryingWriter, startWriters, stopAndVerify } from '../clients/retrying-writer';
 import { createProject } from '../clients/workload';
 import { withReplicas } from './with-replicas';
 

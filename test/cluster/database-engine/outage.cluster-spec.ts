@@ -1,5 +1,4 @@
-import type { Reply } from '../clients/request';
-import { send } from '../clients/request';
+import { type Reply, send } from '../clients/request';
 import { createProject } from '../clients/workload';
 import { withReplicas } from './with-replicas';
 

@@ -1,9 +1,7 @@
 import { setDatabaseClock } from '../../support/postgres/database-clock';
 import { olderPostgres } from '../../support/postgres/older-postgres';
-import { PostgresPair } from '../../support/postgres/postgres-pair';
-import type { PairOptions } from '../../support/postgres/postgres-pair';
-import type { ClusterOfProcesses, ClusterOptions } from '../processes/cluster-of-processes';
-import { withCluster } from '../processes/cluster-of-processes';
+import { type PairOptions, PostgresPair } from '../../support/postgres/postgres-pair';
+import { type ClusterOfProcesses, type ClusterOptions, withCluster } from '../processes/cluster-of-processes';
 
 /** Runs `work` with a PostgreSQL primary and standby. */
 export async function withPair(work: (pair: PostgresPair) => Promise<void>, options: PairOptions = {}): Promise<void> {

@@ -5,8 +5,7 @@ import { replyText } from '../clients/request';
 import { hasEnded } from '../clients/rollout';
 import type { App } from './apps';
 import type { Deployment } from './deployment';
-import { formatSeconds } from './drill';
-import type { Drill, DrillResult } from './drill';
+import { type Drill, type DrillResult, formatSeconds } from './drill';
 import type { SupervisedService } from './supervised-service';
 
 interface BadChange {

@@ -7,8 +7,7 @@ import { Program } from '../../support/processes/program';
 import { Rollout } from '../clients/rollout';
 import { createProject } from '../clients/workload';
 import { ClusterOfProcesses } from '../processes/cluster-of-processes';
-import { apps } from './apps';
-import type { App } from './apps';
+import { type App, apps } from './apps';
 import { SupervisedService } from './supervised-service';
 
 export interface Config {

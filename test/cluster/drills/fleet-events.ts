@@ -2,8 +2,7 @@
 import assert from 'node:assert/strict';
 import { eventually } from '../../support/common/eventually';
 import { AppRollout } from './app-rollout';
-import { apps } from './apps';
-import type { App } from './apps';
+import { type App, apps } from './apps';
 import type { Drill } from './drill';
 
 /** An app's only instance waits for the last stage, which must outlast the 30 s after which a process is lost. */

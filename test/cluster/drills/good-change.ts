@@ -1,10 +1,8 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
-import { apps } from './apps';
-import type { App } from './apps';
+import { type App, apps } from './apps';
 import type { Deployment } from './deployment';
-import { printProgress } from './drill';
-import type { Drill } from './drill';
+import { type Drill, printProgress } from './drill';
 import type { SupervisedService } from './supervised-service';
 
 const allApps: readonly App[] = ['api', 'search', 'billing', 'edge'];

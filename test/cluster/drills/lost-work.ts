@@ -4,8 +4,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { freePort } from '../../support/common/free-port';
 import { AppRollout } from './app-rollout';
 import type { App } from './apps';
-import { formatSeconds } from './drill';
-import type { Drill } from './drill';
+import { type Drill, formatSeconds } from './drill';
 import { baselineMs, probeAgent, Surroundings } from './surroundings';
 
 interface LostWork {

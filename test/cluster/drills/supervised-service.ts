@@ -8,8 +8,7 @@ import { eventually } from '../../support/common/eventually';
 import { Program } from '../../support/processes/program';
 import { SupervisedProgram } from '../../support/processes/supervised-program';
 import { LinkProxy } from '../links/link-proxy';
-import { apps } from './apps';
-import type { App } from './apps';
+import { type App, apps } from './apps';
 
 export interface ServiceOptions {
   readonly app: App;

@@ -3,15 +3,13 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import { createRequire } from 'node:module';
-import { createServer as createTcpServer } from 'node:net';
-import type { AddressInfo, Server } from 'node:net';
+import { type AddressInfo, createServer as createTcpServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { freePort } from '../../support/common/free-port';
 import { Haproxy } from '../../support/processes/haproxy';
 import type { App } from './apps';
 import type { Deployment } from './deployment';
-import { globalModules } from './supervised-service';
-import type { SupervisedService } from './supervised-service';
+import { globalModules, type SupervisedService } from './supervised-service';
 
 /** Covers enough requests to show a client's usual behavior. */
 export const baselineMs = 70_000;

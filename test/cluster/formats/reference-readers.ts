@@ -1,7 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { jsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { jsonText, type JsonValue } from '@config-guardian/values';
 import type { SkipReason } from '../../support/runner/skip-reasons';
 
 const succeeds = (program: string, ...args: string[]): boolean =>

@@ -1,13 +1,14 @@
 import * as fc from 'fast-check';
 import { jsonValues } from '../../properties/formats/generated-values';
-import type { Variables, WrittenSample } from '../../properties/formats/written-samples';
 import {
   expectShellToRead,
   hasValueLike,
   trickyStrings,
+  type Variables,
   variables,
   withShellNames,
   writeSamples,
+  type WrittenSample,
 } from '../../properties/formats/written-samples';
 import { itUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { RealReaders } from './real-readers';

@@ -3,8 +3,7 @@ import { once } from 'node:events';
 import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { SkipReason } from '../../support/runner/skip-reasons';
-import { machineLimit, withoutProc, withoutTools } from '../../support/runner/skip-reasons';
+import { machineLimit, type SkipReason, withoutProc, withoutTools } from '../../support/runner/skip-reasons';
 import { isRoot } from '../../support/postgres/postgres-directory';
 
 /** The prefix that runs a command as root. */

@@ -1,13 +1,11 @@
-import type { ChildProcess } from 'node:child_process';
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createWriteStream, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { eventually } from '../../support/common/eventually';
 import { send } from '../clients/request';
 import { findShellBlock, substitute } from './shell-blocks';
-import type { Machine } from './machine';
-import { asRoot, killProcessesOf, runAsRoot } from './machine';
+import { asRoot, killProcessesOf, type Machine, runAsRoot } from './machine';
 import { parseService, startScript, parseVariables } from './systemd-service';
 
 const installGuide = 'docs/operate/install.md';

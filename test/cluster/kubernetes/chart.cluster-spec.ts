@@ -11,8 +11,7 @@ import { describeUnless } from '../../support/runner/skip-reasons';
 import { previousRelease, releasedBuilds, withoutRelease } from '../builds/released-build';
 import { ControlPlane } from './control-plane';
 import { isReady, Kubelet } from './kubelet';
-import type { Pod } from './sandbox';
-import { withoutSandbox } from './sandbox';
+import { type Pod, withoutSandbox } from './sandbox';
 
 const helm3 = '/opt/config-guardian-tests/helm-3/bin/helm';
 const skipReason =

@@ -4,8 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ControlPlane } from './control-plane';
-import type { Container, Pod, SandboxOptions } from './sandbox';
-import { isRunning, runContainer, volumeDirectory } from './sandbox';
+import { type Container, isRunning, type Pod, runContainer, type SandboxOptions, volumeDirectory } from './sandbox';
 
 export const isReady = ({ status }: Pod): boolean =>
   status.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') ?? false;

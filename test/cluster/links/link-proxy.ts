@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
-import type { AddressInfo, Server, Socket } from 'node:net';
+import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { Stream } from './stream';
 
 /** `forward`: bytes sent by the connecting node. `backward`: bytes that it receives on the same connection. */

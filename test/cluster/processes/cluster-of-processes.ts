@@ -9,10 +9,8 @@ import { Reaper } from '../../support/processes/reaper';
 import { Administrator, adminEmail, adminPassword } from '../clients/administrator';
 import { Links } from '../links/links';
 import { hangTimeoutMs } from '../timeout';
-import { ClusterNode } from './cluster-node';
-import type { Databases } from './cluster-node';
-import type { ClusterStatus } from './cluster-status';
-import { agreedLeader, describeDifference, statusIn } from './cluster-status';
+import { ClusterNode, type Databases } from './cluster-node';
+import { agreedLeader, type ClusterStatus, describeDifference, statusIn } from './cluster-status';
 
 export interface ClusterOptions {
   readonly size: number;

@@ -1,7 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startEmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import {
+  type EmbeddedPostgres,
+  startEmbeddedPostgres,
+} from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 import { queryOnce } from '../../support/postgres/postgres-directory';
 
 const database = 'configs';

@@ -1,6 +1,5 @@
 import { RedisServer } from '../../support/storage/redis-server';
-import type { ClusterOfProcesses, ClusterOptions } from './cluster-of-processes';
-import { withCluster } from './cluster-of-processes';
+import { type ClusterOfProcesses, type ClusterOptions, withCluster } from './cluster-of-processes';
 
 /** Runs `work` with three nodes and a Redis server. Redis keeps its data across restarts only with `isPersistent`. */
 export async function withRedis(

@@ -1,6 +1,5 @@
 import { withReplicas } from '../database-engine/with-replicas';
-import { withCluster } from '../processes/cluster-of-processes';
-import type { ClusterOfProcesses, ClusterOptions } from '../processes/cluster-of-processes';
+import { type ClusterOfProcesses, type ClusterOptions, withCluster } from '../processes/cluster-of-processes';
 
 type WithEngine = (
   work: (cluster: ClusterOfProcesses) => Promise<void>,

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { connect } from '../../../libs/client/src';
-import type { ConfigChange, LiveConfigs } from '../../../libs/client/src';
+import { type ConfigChange, connect, type LiveConfigs } from '../../../libs/client/src';
 import type { StagedProject, Value } from './staged-project';
 
 export interface InstanceName {

@@ -7,8 +7,7 @@ import type { connect } from '../../../libs/client/src';
 import { eventually } from '../../support/common/eventually';
 import type { ClusterNode } from '../processes/cluster-node';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
-import { StagedProject } from './staged-project';
-import type { Value } from './staged-project';
+import { StagedProject, type Value } from './staged-project';
 
 export const key = 'menu';
 export const fragileKey = 'pool';

@@ -1,8 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { readEvents, readHistories } from '../change-requests/config-history';
 import type { CandidateUse, Fleet } from './fleet';
-import { stages } from './scenarios';
-import type { PlayedRollout } from './scenarios';
+import { type PlayedRollout, stages } from './scenarios';
 import type { StagedProject, Value } from './staged-project';
 
 interface Step {

@@ -1,8 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { RolloutDto } from '../../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import type { Random } from '../../sim/random';
-import type { NodeResponse } from '../clients/request';
-import { codeOf, replyText } from '../clients/request';
+import { codeOf, type NodeResponse, replyText } from '../clients/request';
 import { hasEnded, type Rollout } from '../clients/rollout';
 import type { Fleet } from './fleet';
 import type { StagedProject, Value } from './staged-project';

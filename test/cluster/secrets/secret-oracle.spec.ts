@@ -1,5 +1,4 @@
-import type { Observation } from './secret-oracle';
-import { SecretOracle } from './secret-oracle';
+import { type Observation, SecretOracle } from './secret-oracle';
 
 const password = { $secret: 'db' };
 const revision = (version: number, modIndex: number, n: number) => ({ version, modIndex, content: { n, password } });

@@ -1,5 +1,4 @@
-import { canonicalText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { canonicalText, type JsonValue } from '@config-guardian/values';
 
 export interface SeenConfig {
   readonly key: string;

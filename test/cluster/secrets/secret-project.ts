@@ -1,6 +1,5 @@
 import { eventually } from '../../support/common/eventually';
-import type { NodeResponse } from '../clients/request';
-import { replyText, send } from '../clients/request';
+import { type NodeResponse, replyText, send } from '../clients/request';
 import type { ClusterNode } from '../processes/cluster-node';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
 

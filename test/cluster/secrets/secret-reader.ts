@@ -1,8 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { EventStream } from '../../support/delivery/event-stream';
 import { eventually } from '../../support/common/eventually';
-import { isAmbiguous, isRetryable, replyText, send } from '../clients/request';
-import type { NodeResponse } from '../clients/request';
+import { isAmbiguous, isRetryable, type NodeResponse, replyText, send } from '../clients/request';
 import { hangTimeoutMs } from '../timeout';
 import type { Observation, SeenConfig } from './secret-oracle';
 import { Loop } from './loop';

@@ -1,9 +1,7 @@
 import type { Administrator } from '../clients/administrator';
-import type { SecretWrite, Revision, Observation } from './secret-oracle';
-import { SecretOracle } from './secret-oracle';
+import { type Observation, type Revision, SecretOracle, type SecretWrite } from './secret-oracle';
 import { Loop } from './loop';
-import type { ReadMode } from './secret-reader';
-import { SecretReader } from './secret-reader';
+import { type ReadMode, SecretReader } from './secret-reader';
 
 export const keys = ['one', 'two'];
 const names = ['user', 'password'];

@@ -1,5 +1,4 @@
-import type { ChildProcess } from 'node:child_process';
-import { execFile, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,8 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
-import type { ProviderAccount } from '../../support/access/identity-provider';
-import { providerClient } from '../../support/access/identity-provider';
+import { type ProviderAccount, providerClient } from '../../support/access/identity-provider';
 
 const version = '26.5.6';
 const run = promisify(execFile);

@@ -1,6 +1,5 @@
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
-import type { SsoUser } from '../../support/access/sso-world';
-import { fullAccess, noAccess, SsoWorld } from '../../support/access/sso-world';
+import { fullAccess, noAccess, type SsoUser, SsoWorld } from '../../support/access/sso-world';
 import { KeycloakServer } from './keycloak-server';
 
 describeUnless(withoutTools('java', 'mvn'), 'SSO with a real Keycloak', () => {

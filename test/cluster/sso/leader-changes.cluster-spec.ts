@@ -1,14 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ConsoleSession } from '../../support/access/sso-setup';
-import { SsoSetup } from '../../support/access/sso-setup';
+import { type ConsoleSession, SsoSetup } from '../../support/access/sso-setup';
 import { eventually } from '../../support/common/eventually';
 import { MockProvider } from '../../support/access/mock-provider';
 import { temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { providerProfiles } from '../../support/access/provider-profiles';
 import { withReplicas } from '../database-engine/with-replicas';
-import type { ClusterOfProcesses, ClusterOptions } from '../processes/cluster-of-processes';
-import { withCluster } from '../processes/cluster-of-processes';
+import { type ClusterOfProcesses, type ClusterOptions, withCluster } from '../processes/cluster-of-processes';
 import { sampleBySeed } from '../seed';
 
 type Access = 'admin' | 'user' | 'none' | 'unknown';

@@ -1,6 +1,5 @@
 import { TcpTransport } from '@config-guardian/raft-node';
-import type { Socket } from 'node:net';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 
 /** The length (u32, little-endian) and the type. */
 export const FRAME_HEADER_BYTES = 5;

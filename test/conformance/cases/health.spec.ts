@@ -5,6 +5,7 @@ import {
   now,
   passSeconds,
   reconnect,
+  type Report,
   reported,
   reportsTo,
   sdk,
@@ -12,7 +13,6 @@ import {
   until,
   writeFile,
 } from '../scenario';
-import type { Report } from '../scenario';
 
 // Log indexes exceed 32 bits.
 const windowId = 3_822_013_223_260;

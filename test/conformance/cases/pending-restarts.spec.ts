@@ -1,6 +1,16 @@
 import type { ScriptedNode } from '../../../libs/client/test/scripted-node';
-import { advanceUntil, caughtUp, now, passSeconds, reconnect, reported, reportsTo, sdk, startNode } from '../scenario';
-import type { Report } from '../scenario';
+import {
+  advanceUntil,
+  caughtUp,
+  now,
+  passSeconds,
+  reconnect,
+  type Report,
+  reported,
+  reportsTo,
+  sdk,
+  startNode,
+} from '../scenario';
 
 const afterStartupSeconds = 70;
 

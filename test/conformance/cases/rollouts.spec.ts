@@ -1,8 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { rankOf } from '../../../libs/client/src/rollouts/rollout-offer';
 import type { ScriptedNode } from '../../../libs/client/test/scripted-node';
-import { advance, advanceUntil, caughtUp, pathOf, reported, reportsTo, sdk, startNode, until } from '../scenario';
-import type { Report } from '../scenario';
+import {
+  advance,
+  advanceUntil,
+  caughtUp,
+  pathOf,
+  type Report,
+  reported,
+  reportsTo,
+  sdk,
+  startNode,
+  until,
+} from '../scenario';
 
 let node: ScriptedNode;
 beforeEach(async () => {

@@ -1,6 +1,5 @@
 import { createInterface } from 'node:readline';
-import { ConfigError } from '../../../libs/client/src';
-import type { ConnectOptions, LiveConfigs } from '../../../libs/client/src';
+import { ConfigError, type ConnectOptions, type LiveConfigs } from '../../../libs/client/src';
 import { connectWithRuntime } from '../../../libs/client/src/connect';
 import { SimulatedClock } from '../../../libs/client/test/simulated-clock';
 import type { Command, DriverResponse, ListenerCall, Options, Variables } from '../protocol';

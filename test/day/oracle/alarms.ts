@@ -1,11 +1,9 @@
 // Invariant 1: a total outage with new values is called worse, or halted, within 35 s of its first failure.
 import { formatSeconds } from '../history';
-import { requestIntervalMs } from '../world';
-import type { EditName } from '../world';
+import { type EditName, requestIntervalMs } from '../world';
 import type { Finding } from './finding';
 import { failsWithoutEdit, findValueOutages, isWorse, othersFailed, wasAlreadyFailing } from './outages';
-import { hasLoaded, within } from './timeline';
-import type { Period, Rollout, Timeline } from './timeline';
+import { hasLoaded, type Period, type Rollout, type Timeline, within } from './timeline';
 
 export const alarmMs = 35_000;
 const baselineMs = 600_000;

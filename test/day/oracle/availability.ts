@@ -1,8 +1,7 @@
 // Derives from the truth when instances were out of service, and which of those times were turns.
 import { hasAgent } from '../history';
 import { requestIntervalMs } from '../world';
-import { findEndOfStart, within } from './timeline';
-import type { InstancePeriod, Run, Timeline } from './timeline';
+import { findEndOfStart, type InstancePeriod, type Run, type Timeline, within } from './timeline';
 
 /** The time for a report to reach the node that grants turns. */
 export const reportMs = 3_000;

@@ -13,8 +13,15 @@ import {
   stoppedWhileStarting,
 } from './restart-times';
 import { findArrival } from './suspects';
-import { hasLoaded, within } from './timeline';
-import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
+import {
+  hasLoaded,
+  type Period,
+  type Rollout,
+  type Run,
+  type TimedStatements,
+  type Timeline,
+  within,
+} from './timeline';
 
 const operations = ['stop-app', 'start-app', 'scale-in', 'scale-out', 'deploy', 'restart'] as const;
 const alarmTypes = ['health.worsened', 'rollout.halted', 'restarts.stopped'];

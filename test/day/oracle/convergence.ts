@@ -1,14 +1,12 @@
 // Invariant D: with good values, no further events and fewer sick instances than the limit, all instances converge
 // after at most one manual start.
-import { formatSeconds, formatTime } from '../history';
-import type { Step } from '../history';
+import { formatSeconds, formatTime, type Step } from '../history';
 import { maxManualStartDelayMs } from '../world';
 import type { Finding } from './finding';
 import { toLimit } from './limits';
 import { recoveryMs } from './outages';
 import { allowForTurns, findRestartDeadline, listRemovals, removalWaitMs } from './restart-times';
-import { areEqual, editsAt, within } from './timeline';
-import type { Period, TimedStatements, Timeline } from './timeline';
+import { areEqual, editsAt, type Period, type TimedStatements, type Timeline, within } from './timeline';
 
 const check = 'D the restarts converge';
 

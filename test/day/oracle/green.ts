@@ -10,8 +10,16 @@ import {
   removedInTurn,
   stoppedWhileStarting,
 } from './restart-times';
-import { areEqual, editsAt, within } from './timeline';
-import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
+import {
+  areEqual,
+  editsAt,
+  type Period,
+  type Rollout,
+  type Run,
+  type TimedStatements,
+  type Timeline,
+  within,
+} from './timeline';
 
 const maxFalseGreenMs = 15_000;
 /** Work is this old before the product knows of it. */

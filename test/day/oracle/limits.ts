@@ -3,12 +3,10 @@
 // more for each spare turn.
 // Invariant C: no turn takes the last ready instance, unless the limit allows it.
 import type { Edits, Plan } from '../world';
-import { Availability, reportMs } from './availability';
-import type { Turn } from './availability';
+import { Availability, reportMs, type Turn } from './availability';
 import type { Finding } from './finding';
 import { wasFailingRequests } from './outages';
-import { editsAt, hasLoaded, within } from './timeline';
-import type { Period, Timeline } from './timeline';
+import { editsAt, hasLoaded, type Period, type Timeline, within } from './timeline';
 
 /** A time in which these edits, which break the start, were published or were a rollout's candidate. */
 interface Episode extends Period {

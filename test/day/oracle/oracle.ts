@@ -1,5 +1,4 @@
-import { countsRequests, takesTurns } from '../history';
-import type { History } from '../history';
+import { countsRequests, type History, takesTurns } from '../history';
 import { checkAlarms } from './alarms';
 import { checkCounts, checkHarmlessChanges, checkOperations } from './calm';
 import { checkConvergence } from './convergence';

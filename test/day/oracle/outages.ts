@@ -1,8 +1,7 @@
 import { groupBy } from '../../../apps/server/src/common/group-by';
 import { countsRequests } from '../history';
 import type { EditName, ServedRequest, Statements } from '../world';
-import { hasLoaded, maxPauseMs, within } from './timeline';
-import type { InstancePeriod, Period, Timeline } from './timeline';
+import { hasLoaded, type InstancePeriod, maxPauseMs, type Period, type Timeline, within } from './timeline';
 
 /** The product has this long to confirm that a failure has ended. */
 export const recoveryMs = 45_000;

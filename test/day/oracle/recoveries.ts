@@ -4,8 +4,7 @@ import type { Edits } from '../world';
 import type { Finding } from './finding';
 import { findInstanceOutages, hasAlarm, recoveryMs } from './outages';
 import { countAwaitedRemoved, followsStopWhileStarting, removedInTurn, stoppedWhileStarting } from './restart-times';
-import { editsAt, hasLoaded, maxPauseMs, within } from './timeline';
-import type { Rollout, Timeline } from './timeline';
+import { editsAt, hasLoaded, maxPauseMs, type Rollout, type Timeline, within } from './timeline';
 
 /** A failure or a crash is this old before the product can know of it. */
 const reportingMs = 10_000;

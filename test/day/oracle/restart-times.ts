@@ -1,8 +1,7 @@
 // The time that restarts in turns may take.
 import { supervisorDelayMs } from '../world';
 import { listFailedInstances } from './outages';
-import { within } from './timeline';
-import type { Period, Run, TimedStatements, Timeline } from './timeline';
+import { type Period, type Run, type TimedStatements, type Timeline, within } from './timeline';
 
 /** The default of `--unready-for`. */
 export const drainMs = 10_000;

@@ -1,15 +1,12 @@
 // Invariant 4: Restore ends the outage within the time of the restarts plus 15 s, and keeps every change in the last
 // good values.
-import { countsRequests, formatSeconds, takesTurns } from '../history';
-import type { Step } from '../history';
-import { supervisorDelayMs } from '../world';
-import type { Edits } from '../world';
+import { countsRequests, formatSeconds, type Step, takesTurns } from '../history';
+import { type Edits, supervisorDelayMs } from '../world';
 import type { Finding } from './finding';
 import { findHarm, wasAlreadyFailing } from './outages';
 import { findRestartDeadline, listRemovals, removalWaitMs, removedInTurn } from './restart-times';
 import { findArrival } from './suspects';
-import { editsAt, hasLoaded, within } from './timeline';
-import type { Change, Timeline } from './timeline';
+import { type Change, editsAt, hasLoaded, type Timeline, within } from './timeline';
 
 const marginMs = 15_000;
 

@@ -1,8 +1,7 @@
 // Invariant 7: exit code 0 never follows a stage in which 80% of 20 or more of the holders' requests failed.
 import { groupBy } from '../../../apps/server/src/common/group-by';
 import type { Finding } from './finding';
-import { within } from './timeline';
-import type { Timeline } from './timeline';
+import { type Timeline, within } from './timeline';
 
 const minRequests = 20;
 const outageShare = 0.8;

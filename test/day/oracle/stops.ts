@@ -3,8 +3,7 @@
 import { formatTime } from '../history';
 import { reportMs } from './availability';
 import type { Finding } from './finding';
-import { editsAt, within } from './timeline';
-import type { Change, FailedStart, Timeline } from './timeline';
+import { type Change, editsAt, type FailedStart, type Timeline, within } from './timeline';
 
 export function checkStops(day: Timeline): readonly Finding[] {
   return day.failedStarts

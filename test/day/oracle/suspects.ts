@@ -15,8 +15,7 @@ import {
   othersFailed,
   wasAlreadyFailing,
 } from './outages';
-import { within } from './timeline';
-import type { Change, Timeline } from './timeline';
+import { type Change, type Timeline, within } from './timeline';
 
 /** Home shows a failed start immediately. That is no verdict of change health, which names the suspects. */
 const hasVerdict = (statements: Statements): boolean =>

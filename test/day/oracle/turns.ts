@@ -2,8 +2,7 @@
 // Harmless changes complete, and their restarts fail no request.
 import { countsRequests, formatSeconds } from '../history';
 import type { EditName } from '../world';
-import { Availability, reportMs } from './availability';
-import type { Turn } from './availability';
+import { Availability, reportMs, type Turn } from './availability';
 import type { Finding } from './finding';
 import { recoveryMs, wasAlreadyFailing } from './outages';
 import {
@@ -15,8 +14,7 @@ import {
   removalWaitMs,
   removedInTurn,
 } from './restart-times';
-import { areEqual, containsChange, editsAt, hasLoaded, within } from './timeline';
-import type { Change, Run, Timeline } from './timeline';
+import { areEqual, type Change, containsChange, editsAt, hasLoaded, type Run, type Timeline, within } from './timeline';
 
 export function checkTurns(day: Timeline): readonly Finding[] {
   const { turns } = new Availability(day);

@@ -1,12 +1,9 @@
-import { get } from 'node:http';
-import type { IncomingMessage } from 'node:http';
+import { get, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { Haproxy } from '../../support/processes/haproxy';
-import { requestIntervalMs } from '../world';
-import type { FailureCause } from '../world';
+import { type FailureCause, requestIntervalMs } from '../world';
 import type { Address, Setup } from './setups';
-import { parseEdits } from './truth-log';
-import type { TruthLog } from './truth-log';
+import { parseEdits, type TruthLog } from './truth-log';
 
 /** HAProxy in front of the instances, and the caller that sends it requests and records what happens to them. */
 export class Balancer {

@@ -5,20 +5,16 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 import { groupBy } from '../../../apps/server/src/common/group-by';
-import { formatTime } from '../history';
-import type { History } from '../history';
+import { formatTime, type History } from '../history';
 import { drawPlan } from '../operator';
 import { checks } from '../oracle/finding';
 import { judgeDay } from '../oracle/oracle';
 import { defaultMinutes, playDay } from '../player';
 import { formatReport, isMet } from '../report';
 import { traceDay } from '../trace';
-import { setupNames } from '../world';
-import type { Plan, SetupName } from '../world';
-import { engines, openRealWorld, ruleCallsDirectoryOf } from './real-world';
-import type { RealOptions } from './real-world';
-import { readRecording, writeRecording } from './recording';
-import type { Recording } from './recording';
+import { type Plan, type SetupName, setupNames } from '../world';
+import { engines, openRealWorld, type RealOptions, ruleCallsDirectoryOf } from './real-world';
+import { readRecording, type Recording, writeRecording } from './recording';
 import { loadRules, readRuleCallFiles, replayRuleCalls } from './rule-calls';
 
 const usage = `npm run day -- --real [--first SEED] [--setup NAME] [--minutes ${defaultMinutes}] [--instances N] [--engine raft] [--out DIRECTORY] [--trace]

@@ -5,8 +5,16 @@ import { createProject } from '../../cluster/clients/workload';
 import { ClusterOfProcesses } from '../../cluster/processes/cluster-of-processes';
 import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
 import { PostgresPair } from '../../support/postgres/postgres-pair';
-import { configKeys, requiredStages } from '../world';
-import type { Action, Announcement, Observation, Outcome, Plan, World } from '../world';
+import {
+  type Action,
+  type Announcement,
+  configKeys,
+  type Observation,
+  type Outcome,
+  type Plan,
+  requiredStages,
+  type World,
+} from '../world';
 import { Balancer } from './balancer';
 import { Fleet } from './fleet';
 import { Operator } from './operator';

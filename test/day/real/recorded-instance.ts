@@ -3,8 +3,7 @@ import { Program } from '../../support/processes/program';
 import { SupervisedProgram } from '../../support/processes/supervised-program';
 import { supervisorDelayMs } from '../world';
 import type { Command } from './setups';
-import { parseEdits } from './truth-log';
-import type { TruthLog } from './truth-log';
+import { parseEdits, type TruthLog } from './truth-log';
 
 const exitPollMs = 100;
 

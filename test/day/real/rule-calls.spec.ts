@@ -4,8 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import recordedRules from './recorded-rules.json';
-import { loadRules, readRuleCallFiles, replayRuleCalls } from './rule-calls';
-import type { Rule, RuleCallFiles } from './rule-calls';
+import { loadRules, readRuleCallFiles, replayRuleCalls, type Rule, type RuleCallFiles } from './rule-calls';
 
 /** A rule that adds up failures in its ledger, and raises an alarm at a limit. */
 const ruleSource = (weight: number): string => `({ ledger, failures }) => {

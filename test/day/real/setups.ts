@@ -10,8 +10,7 @@ import { join } from 'node:path';
 import { springVersions } from '../../interop/clients/spring-boot-service';
 import { buildStarter, installLibraries } from '../../interop/spring-starter/class-paths';
 import { fastJvmStart, install } from '../../interop/tools/install';
-import { appName, configKeys } from '../world';
-import type { Plan } from '../world';
+import { appName, configKeys, type Plan } from '../world';
 
 export interface Address {
   readonly name: string;

@@ -1,9 +1,15 @@
 // Makes the day's changes through the HTTP API, with the requests that `cg` and the console send.
-import { configKeys, requiredStages } from '../world';
-import type { ConfigValue, Outcome, Plan, Publish, Stage } from '../world';
+import {
+  configKeys,
+  type ConfigValue,
+  type Outcome,
+  type Plan,
+  type Publish,
+  requiredStages,
+  type Stage,
+} from '../world';
 import type { VirtualCluster } from './cluster/virtual-cluster';
-import { sendRequest } from './system/network';
-import type { HttpResponse } from './system/network';
+import { type HttpResponse, sendRequest } from './system/network';
 import type { VirtualProcess } from './system/scheduler';
 
 const retryDelayMs = 1_000;

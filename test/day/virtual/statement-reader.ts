@@ -1,5 +1,7 @@
-import { ChangeHealthReader } from '../../../apps/server/src/safety/change-health/api/change-health-reader';
-import type { PublishedChange } from '../../../apps/server/src/safety/change-health/api/change-health-reader';
+import {
+  ChangeHealthReader,
+  type PublishedChange,
+} from '../../../apps/server/src/safety/change-health/api/change-health-reader';
 import { InstancesService } from '../../../apps/server/src/safety/instances/instances.service';
 import { RolloutReader } from '../../../apps/server/src/safety/rollouts/api/rollout-reader';
 import type { RolloutDto } from '../../../apps/server/src/safety/rollouts/api/rollouts.dto';

@@ -2,8 +2,7 @@ import { hashPassword } from '../../../apps/server/src/access/users/password';
 import { resetPassword } from '../../../apps/server/src/access/users/commands/reset-password.command';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { expectProblem } from '../../support/http/problem';
-import type { Session, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Session, unique, type World } from '../../support/node/world';
 import { sharedWorld } from '../../support/runner/shared-node';
 
 let world: World;

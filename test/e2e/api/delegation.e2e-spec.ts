@@ -1,8 +1,7 @@
 import { anyJsonSchemaId } from '@config-guardian/values';
 import type { Response } from 'supertest';
 import { expectProblem } from '../../support/http/problem';
-import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Session, type TestProject, type TestSchema, unique, type World } from '../../support/node/world';
 import { sharedWorld } from '../../support/runner/shared-node';
 
 let world: World;

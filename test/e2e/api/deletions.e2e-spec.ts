@@ -1,7 +1,6 @@
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Session, type TestProject, type TestSchema, unique, type World } from '../../support/node/world';
 
 let world: World;
 let schema: TestSchema;

@@ -1,8 +1,7 @@
 import type { Response } from 'supertest';
 import { expectProblem } from '../../support/http/problem';
 import { sharedWorld } from '../../support/runner/shared-node';
-import { unique } from '../../support/node/world';
-import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
+import { type Session, type TestProject, type TestSchema, unique, type World } from '../../support/node/world';
 
 type Caller = Pick<Session, 'accessToken'>;
 

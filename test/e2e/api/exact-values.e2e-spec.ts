@@ -2,12 +2,10 @@ import * as fc from 'fast-check';
 import { acceptingRisks } from '../../support/http/accepted-risks';
 import { cases } from '../../support/runner/cases';
 import { EventStream } from '../../support/delivery/event-stream';
-import type { JsonSample } from '../../support/common/json-texts';
-import { jsonTexts } from '../../support/common/json-texts';
+import { type JsonSample, jsonTexts } from '../../support/common/json-texts';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { TestProject, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type TestProject, unique, type World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

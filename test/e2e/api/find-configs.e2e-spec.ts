@@ -1,6 +1,5 @@
 import { sharedWorld } from '../../support/runner/shared-node';
-import type { Session, TestProject, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Session, type TestProject, unique, type World } from '../../support/node/world';
 
 let world: World;
 beforeAll(async () => void (world = await sharedWorld()));

@@ -6,8 +6,7 @@ import { Rejected } from '../../../apps/server/src/common/problems/rejected';
 import { ChangeValidator } from '../../../apps/server/src/content/configs/change-validator';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { Method, TestProject, TestSchema, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Method, type TestProject, type TestSchema, unique, type World } from '../../support/node/world';
 
 interface Write {
   readonly method: Method;

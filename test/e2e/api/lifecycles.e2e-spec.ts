@@ -1,8 +1,7 @@
 import { eventually } from '../../support/common/eventually';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { Session, World } from '../../support/node/world';
-import { portSchema, unique } from '../../support/node/world';
+import { portSchema, type Session, unique, type World } from '../../support/node/world';
 
 let world: World;
 beforeAll(async () => {

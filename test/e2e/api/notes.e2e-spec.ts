@@ -1,7 +1,6 @@
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { TestProject, TestSchema, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type TestProject, type TestSchema, unique, type World } from '../../support/node/world';
 
 let world: World;
 let shop: TestProject;

@@ -3,8 +3,7 @@ import { ChangeRequests, editRequest } from '../../support/changes/change-reques
 import { update } from '../../support/changes/changesets';
 import { expectProblem } from '../../support/http/problem';
 import { sharedWorld } from '../../support/runner/shared-node';
-import { unique } from '../../support/node/world';
-import type { Session, TestProject, World } from '../../support/node/world';
+import { type Session, type TestProject, unique, type World } from '../../support/node/world';
 
 type Credential = Pick<Session, 'accessToken'>;
 

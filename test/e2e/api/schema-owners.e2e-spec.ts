@@ -1,7 +1,6 @@
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { Session, TestProject, World } from '../../support/node/world';
-import { portSchema, unique } from '../../support/node/world';
+import { portSchema, type Session, type TestProject, unique, type World } from '../../support/node/world';
 
 let world: World;
 let [shop, other]: TestProject[] = [];

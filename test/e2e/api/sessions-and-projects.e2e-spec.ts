@@ -1,8 +1,7 @@
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { eventually } from '../../support/common/eventually';
 import { sharedWorld } from '../../support/runner/shared-node';
-import type { World } from '../../support/node/world';
-import { accessTokenMs, adminEmail, adminPassword, unique } from '../../support/node/world';
+import { accessTokenMs, adminEmail, adminPassword, unique, type World } from '../../support/node/world';
 
 let world: World;
 beforeAll(async () => void (world = await sharedWorld()));

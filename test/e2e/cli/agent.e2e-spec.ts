@@ -1,8 +1,7 @@
 import { once } from 'node:events';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AddressInfo } from 'node:net';
-import { createServer } from 'node:net';
+import { type AddressInfo, createServer } from 'node:net';
 import { type CommandLine, like } from '../../support/cli/command-line';
 import { ShopAgents } from '../../support/cli/shop-agents';
 import { eventually } from '../../support/common/eventually';

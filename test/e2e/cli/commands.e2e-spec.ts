@@ -6,8 +6,7 @@ import { ScriptedProxy } from '../../../libs/client/test/scripted-proxy';
 import { CommandLine, waitForExit, like } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
 import { sharedWorld } from '../../support/runner/shared-node';
-import type { TestProject, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type TestProject, unique, type World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

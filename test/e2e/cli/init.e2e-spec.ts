@@ -1,8 +1,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommandLine, like } from '../../support/cli/command-line';
-import type { World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { unique, type World } from '../../support/node/world';
 import { sharedWorld } from '../../support/runner/shared-node';
 
 let world: World;

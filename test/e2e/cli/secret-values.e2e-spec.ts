@@ -1,7 +1,6 @@
 import { CommandLine, like } from '../../support/cli/command-line';
 import { sharedWorld } from '../../support/runner/shared-node';
-import type { TestProject, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type TestProject, unique, type World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

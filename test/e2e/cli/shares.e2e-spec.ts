@@ -1,7 +1,6 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { CommandLine, like } from '../../support/cli/command-line';
-import type { CommandOutput } from '../../support/cli/command-line';
+import { CommandLine, type CommandOutput, like } from '../../support/cli/command-line';
 import { RolloutHolder } from '../../support/safety/rollout-holder';
 import type { Session, TestProject, World } from '../../support/node/world';
 import { sharedWorld } from '../../support/runner/shared-node';

@@ -1,6 +1,5 @@
 import { CommandLine, like } from '../../support/cli/command-line';
-import type { Session, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Session, unique, type World } from '../../support/node/world';
 import { sharedWorld } from '../../support/runner/shared-node';
 
 let world: World;

@@ -1,6 +1,5 @@
 import { unique } from '../../support/node/remote-world';
-import type { Row } from './row';
-import { row } from './row';
+import { type Row, row } from './row';
 import * as may from './rules';
 
 /** Operations that read the history or propose changes without applying them. */

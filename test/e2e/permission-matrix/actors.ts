@@ -1,7 +1,12 @@
 import { JwtService } from '@nestjs/jwt';
 import { accessTokenOptions } from '../../../apps/server/src/access/auth/access-tokens';
-import type { RemoteWorld, Session, TestProject, TestSchema } from '../../support/node/remote-world';
-import { unique } from '../../support/node/remote-world';
+import {
+  type RemoteWorld,
+  type Session,
+  type TestProject,
+  type TestSchema,
+  unique,
+} from '../../support/node/remote-world';
 
 export const actorNames = [
   'system admin',

@@ -1,8 +1,6 @@
-import { unique } from '../../support/node/remote-world';
-import type { Session, TestProject } from '../../support/node/remote-world';
+import { type Session, type TestProject, unique } from '../../support/node/remote-world';
 import type { MatrixFixture } from './actors';
-import { row } from './row';
-import type { Call, Row } from './row';
+import { type Call, row, type Row } from './row';
 import * as may from './rules';
 
 /** Creates a fixture lazily and only once, because a project can have only a few environments. */

@@ -1,7 +1,6 @@
 import { longStages, Rollouts } from '../../support/safety/rollouts';
 import type { MatrixFixture } from './actors';
-import { row } from './row';
-import type { Call, Row } from './row';
+import { type Call, row, type Row } from './row';
 import * as may from './rules';
 
 async function aStagedRequest({ world, project, schema }: MatrixFixture) {

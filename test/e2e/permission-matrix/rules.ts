@@ -1,5 +1,4 @@
-import type { Actor } from './actors';
-import { actorNames } from './actors';
+import { type Actor, actorNames } from './actors';
 
 export type Verdict =
   | 'allowed'

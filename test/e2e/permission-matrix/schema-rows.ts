@@ -1,7 +1,6 @@
 import { unique } from '../../support/node/remote-world';
 import type { MatrixFixture } from './actors';
-import type { Row } from './row';
-import { row } from './row';
+import { type Row, row } from './row';
 import * as may from './rules';
 
 /** Creates a schema that is global or belongs to the given project. */

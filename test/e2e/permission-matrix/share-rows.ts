@@ -1,7 +1,6 @@
 import type { TestProject } from '../../support/node/remote-world';
 import type { MatrixFixture } from './actors';
-import { row } from './row';
-import type { Call, Row } from './row';
+import { type Call, row, type Row } from './row';
 import * as may from './rules';
 
 /** Shares a new config between the fixture's project and another one, in which only the system admin has a role. */

@@ -1,8 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { unique } from '../../support/node/remote-world';
 import type { MatrixFixture } from './actors';
-import type { Row } from './row';
-import { row } from './row';
+import { type Row, row } from './row';
 import * as may from './rules';
 
 /** Creates a group that has a role in the project. */

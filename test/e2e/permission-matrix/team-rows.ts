@@ -1,7 +1,6 @@
 import { unique } from '../../support/node/remote-world';
 import type { MatrixFixture } from './actors';
-import type { Call, Row } from './row';
-import { row } from './row';
+import { type Call, type Row, row } from './row';
 import * as may from './rules';
 
 async function aTeam({ world }: MatrixFixture): Promise<string> {

@@ -1,6 +1,5 @@
 import type { MatrixFixture } from './actors';
-import type { Call, Row } from './row';
-import { row } from './row';
+import { type Call, type Row, row } from './row';
 import * as may from './rules';
 
 /** Subscribes to an event that never occurs here. A test event would go to the node itself, which has no such route. */

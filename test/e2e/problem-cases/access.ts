@@ -1,7 +1,6 @@
 import type { Method } from '../../support/node/world';
 import { adminPassword } from '../../support/node/remote-world';
-import type { Case } from './case';
-import { cases } from './case';
+import { type Case, cases } from './case';
 
 const unauthenticated = cases(401, 'unauthenticated');
 const invalidApiKey = cases(401, 'invalid-api-key');

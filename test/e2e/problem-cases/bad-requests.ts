@@ -1,5 +1,4 @@
-import type { Case } from './case';
-import { cases } from './case';
+import { type Case, cases } from './case';
 
 const malformed = cases(400, 'malformed-json');
 const invalid = cases(400, 'validation-failed');

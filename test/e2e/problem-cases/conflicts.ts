@@ -1,6 +1,5 @@
 import { portSchema, unique } from '../../support/node/remote-world';
-import type { Case, ProblemFixture } from './case';
-import { cases } from './case';
+import { type Case, cases, type ProblemFixture } from './case';
 
 const conflict = (what: string, code: string, send: Case['send']): Case => cases(409, code)(what, send);
 const required = cases(428, 'version-required');

@@ -1,7 +1,6 @@
 import { SchemaValidator } from '../../../apps/server/src/content/schemas/validation/schema-validator';
 import { unique } from '../../support/node/remote-world';
-import type { Case } from './case';
-import { cases } from './case';
+import { type Case, cases } from './case';
 
 const tooLarge = cases(413, 'payload-too-large');
 const unsupportedMedia = cases(415, 'unsupported-media-type');

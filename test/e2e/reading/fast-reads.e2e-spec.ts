@@ -3,8 +3,12 @@ import { SampledReads } from '../../../apps/server/src/delivery/read/fast/sample
 import { Readiness } from '../../../apps/server/src/common/readiness';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { eventually } from '../../support/common/eventually';
-import type { FastPathFixture } from '../../support/delivery/fast-read-cases';
-import { pathAssertions, fastReadCases, toComparable } from '../../support/delivery/fast-read-cases';
+import {
+  type FastPathFixture,
+  fastReadCases,
+  pathAssertions,
+  toComparable,
+} from '../../support/delivery/fast-read-cases';
 import { sharedWorld } from '../../support/runner/shared-node';
 import type { TestProject, World } from '../../support/node/world';
 

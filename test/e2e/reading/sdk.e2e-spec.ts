@@ -1,8 +1,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { connect } from '../../../libs/client/src';
-import type { AnyConfigs, ConfigChange, ConnectOptions, LiveConfigs } from '../../../libs/client/src';
+import {
+  type AnyConfigs,
+  type ConfigChange,
+  connect,
+  type ConnectOptions,
+  type LiveConfigs,
+} from '../../../libs/client/src';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { WatchFixture } from '../../support/delivery/watch-fixture';
 import type { World } from '../../support/node/world';

@@ -1,8 +1,7 @@
 import { EventStream } from '../../support/delivery/event-stream';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { TestProject, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type TestProject, unique, type World } from '../../support/node/world';
 
 let world: World;
 let shop: TestProject;

@@ -1,5 +1,4 @@
-import type { Operation } from '../../support/http/operations';
-import { fillPath } from '../../support/http/operations';
+import { fillPath, type Operation } from '../../support/http/operations';
 
 export interface WrongRequest {
   readonly what: string;

@@ -3,8 +3,7 @@ import { Recoveries } from '../../../apps/server/src/safety/turns/api/recoveries
 import { CommandLine, like } from '../../support/cli/command-line';
 import { aConsumer } from '../../support/delivery/linked-projects';
 import { longStages } from '../../support/safety/rollouts';
-import { recordWorseApp } from '../../support/safety/worse-apps';
-import type { UntestedWrite } from '../../support/safety/worse-apps';
+import { recordWorseApp, type UntestedWrite } from '../../support/safety/worse-apps';
 import type { Session, TestProject } from '../../support/node/remote-world';
 import { initial, RolloutSuite } from './suite';
 

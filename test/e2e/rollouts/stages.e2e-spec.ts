@@ -1,11 +1,9 @@
-import { connect } from '@config-guardian/client';
-import type { LiveConfigs } from '@config-guardian/client';
+import { connect, type LiveConfigs } from '@config-guardian/client';
 import { rankOf as serverRankOf } from '../../../apps/server/src/safety/rollouts/rule/cuts.rules';
 import { rankOf } from '../../../libs/client/src/rollouts/rollout-offer';
 import { eventually } from '../../support/common/eventually';
 import { expectProblem } from '../../support/http/problem';
-import { RolloutHolder } from '../../support/safety/rollout-holder';
-import type { OfferedRollout } from '../../support/safety/rollout-holder';
+import { type OfferedRollout, RolloutHolder } from '../../support/safety/rollout-holder';
 import { longStages, quickStages } from '../../support/safety/rollouts';
 import { discount, initial, RolloutSuite } from './suite';
 import { editRequest } from '../../support/changes/change-requests';

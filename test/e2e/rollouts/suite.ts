@@ -1,8 +1,7 @@
 import { ChangeRequests } from '../../support/changes/change-requests';
 import { longStages, Rollouts } from '../../support/safety/rollouts';
 import { replace, ValueChanges } from '../../support/changes/value-changes';
-import { aWorld } from '../../support/node/world';
-import type { TestProject, TestSchema, World } from '../../support/node/world';
+import { aWorld, type TestProject, type TestSchema, type World } from '../../support/node/world';
 
 export const initial = { discount: 10, title: 'Menu' };
 export const discount = (value: unknown) => [replace('/discount', value)];

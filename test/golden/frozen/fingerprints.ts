@@ -1,8 +1,7 @@
 import { hash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { FrozenDeclaration } from './frozen-code';
-import { findFrozenCode, readSource } from './frozen-code';
+import { findFrozenCode, type FrozenDeclaration, readSource } from './frozen-code';
 
 const fingerprintsPath = join(__dirname, 'fingerprints.txt');
 

@@ -1,8 +1,7 @@
 /** Finds the code that replaying a log can run, by following each value from the state machine and the commands. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Node } from './syntax-tree';
-import { isPropertyName, nameOf, parseCode, walk } from './syntax-tree';
+import { isPropertyName, nameOf, type Node, parseCode, walk } from './syntax-tree';
 
 const root = join(__dirname, '..', '..', '..');
 

@@ -1,6 +1,5 @@
 import { findFrozenCode, readSource } from '../frozen/frozen-code';
-import type { Node } from '../frozen/syntax-tree';
-import { isPropertyName, nameOf, walk } from '../frozen/syntax-tree';
+import { isPropertyName, nameOf, type Node, walk } from '../frozen/syntax-tree';
 
 /** An expression of the frozen code, and the ways to change it. */
 export interface Site {

@@ -6,8 +6,7 @@ import { setUpProtectedProject } from '../../properties/protected-project';
 import { emptyTally, RandomRun } from '../../properties/random-run';
 import { ProposingNode } from '../../support/storage/proposing-node';
 import { generateContentHistory } from './content-history';
-import type { Step } from './replay-log';
-import { applyStep, LoggingMachine } from './replay-log';
+import { applyStep, LoggingMachine, type Step } from './replay-log';
 import { varyLog } from './vary-log';
 
 const setUps: readonly ((node: ProposingNode) => Promise<void>)[] = [

@@ -5,8 +5,7 @@ import { limitLogs } from './limit-logs';
 import { readCapturedLogs, writeRecordedLogs } from './log-files';
 import { describeSite, findSites } from './mutations';
 import { generateLogs } from './random-logs';
-import type { Step } from './replay-log';
-import { LoggingMachine, record } from './replay-log';
+import { LoggingMachine, record, type Step } from './replay-log';
 import { StepSelector } from './select-steps';
 
 /** The mutation tests use seeds from one million. */

@@ -1,9 +1,7 @@
 import 'reflect-metadata';
 import { hash } from 'node:crypto';
-import type { Envelope } from '../../../apps/server/src/storage/consensus/envelope';
-import { decodeEnvelope, encodeEnvelope } from '../../../apps/server/src/storage/consensus/envelope';
-import type { AppliedEntry } from '../../../apps/server/src/storage/consensus/state-machine';
-import { StateMachine } from '../../../apps/server/src/storage/consensus/state-machine';
+import { decodeEnvelope, encodeEnvelope, type Envelope } from '../../../apps/server/src/storage/consensus/envelope';
+import { type AppliedEntry, StateMachine } from '../../../apps/server/src/storage/consensus/state-machine';
 import type { CommittedEntry } from '../../../libs/raft-node/src';
 import { createRegistry } from '../../support/node/every-feature';
 import { omitSentences, rewordableSince } from '../golden-log';

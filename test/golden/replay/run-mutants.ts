@@ -5,12 +5,9 @@
 import { hash } from 'node:crypto';
 import { createContext, runInContext } from 'node:vm';
 import { clusterVersionFloor } from '../../../apps/server/src/common/release';
-import type { RecordedLog } from './log-files';
-import { readCapturedLogs, readRecordedLogs, releasesWithLogs } from './log-files';
-import type { Site } from './mutations';
-import { describeSite, findSites } from './mutations';
-import type { Build } from './probed-build';
-import { loadBuild, loadProbedBuild } from './probed-build';
+import { readCapturedLogs, readRecordedLogs, type RecordedLog, releasesWithLogs } from './log-files';
+import { describeSite, findSites, type Site } from './mutations';
+import { type Build, loadBuild, loadProbedBuild } from './probed-build';
 import { generateLogs } from './random-logs';
 import { record } from './replay-log';
 import { limitToVersion } from './vary-log';

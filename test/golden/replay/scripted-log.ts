@@ -1,7 +1,6 @@
 import { newestClusterVersion } from '../../../apps/server/src/common/release';
 import { MachineWithLog } from '../../support/storage/state-machine';
-import type { Step } from './replay-log';
-import { LoggingMachine } from './replay-log';
+import { LoggingMachine, type Step } from './replay-log';
 
 export const schemaFields = {
   description: null,

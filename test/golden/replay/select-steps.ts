@@ -1,7 +1,6 @@
 import type { AppliedEntry } from '../../../apps/server/src/storage/consensus/state-machine';
 import type { Site } from './mutations';
-import type { Build } from './probed-build';
-import { kindCount, loadProbedBuild } from './probed-build';
+import { type Build, kindCount, loadProbedBuild } from './probed-build';
 import type { Step } from './replay-log';
 
 /** Something that a step did: a site had a kind of value, or a command had an outcome or changed a table. */

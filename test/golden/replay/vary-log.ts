@@ -1,6 +1,5 @@
 import { Pick } from '../../properties/pick';
-import type { Step } from './replay-log';
-import { sinceOf } from './replay-log';
+import { sinceOf, type Step } from './replay-log';
 
 const announcedVersionOf = ({ clusterVersion = 0 }: { readonly clusterVersion?: number }): number => clusterVersion;
 

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Program } from '../../support/processes/program';
-import { withoutTools } from '../../support/runner/skip-reasons';
-import type { SkipReason } from '../../support/runner/skip-reasons';
+import { type SkipReason, withoutTools } from '../../support/runner/skip-reasons';
 import { fastJvmStart, install, installJava } from '../tools/install';
 import { withoutJava } from '../tools/spring-config-server';
 

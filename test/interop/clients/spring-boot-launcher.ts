@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { freePort } from '../../support/common/free-port';
 import { Program } from '../../support/processes/program';
 import { fastJvmStart } from '../tools/install';
-import type { SpringVersion } from './spring-boot-service';
-import { installSpringBoot } from './spring-boot-service';
+import { installSpringBoot, type SpringVersion } from './spring-boot-service';
 
 const properties = `spring.config.import=configserver:\${url}
 spring.cloud.consul.enabled=false

@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
 import type { InstanceAddress, SdkService } from '../sdks/running-service';
 import { testServices } from '../sdks/service-scenarios';
-import type { Variant } from './launcher';
-import { Launcher, variants } from './launcher';
+import { Launcher, type Variant, variants } from './launcher';
 
 const readResult = ({ cwd }: InstanceAddress): Promise<string> => readFile(join(cwd, 'result'), 'utf8');
 

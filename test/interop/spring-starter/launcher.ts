@@ -3,11 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../../support/common/free-port';
 import { Program } from '../../support/processes/program';
-import type { SpringVersion } from '../clients/spring-boot-service';
-import { springVersions } from '../clients/spring-boot-service';
+import { type SpringVersion, springVersions } from '../clients/spring-boot-service';
 import { fastJvmStart } from '../tools/install';
-import type { Library } from './class-paths';
-import { buildStarter, installService } from './class-paths';
+import { buildStarter, installService, type Library } from './class-paths';
 
 export type Properties = Readonly<Record<string, string | number | boolean>>;
 

@@ -15,8 +15,7 @@ import { springVersions } from '../clients/spring-boot-service';
 import { GreetingProject } from '../sdks/greeting-project';
 import { generateRepository } from '../spring-repositories/generate-repository';
 import { fullShopLibraries } from './class-paths';
-import type { Application, Properties } from './launcher';
-import { Launcher, variants } from './launcher';
+import { type Application, Launcher, type Properties, variants } from './launcher';
 
 jest.setTimeout(15 * 60_000);
 

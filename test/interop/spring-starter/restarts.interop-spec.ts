@@ -12,8 +12,7 @@ import { describeUnless, withoutTools } from '../../support/runner/skip-reasons'
 import { springVersions } from '../clients/spring-boot-service';
 import { GreetingProject } from '../sdks/greeting-project';
 import { buildStarter, installService } from './class-paths';
-import type { ShopOptions } from './supervised-shop';
-import { fewestReadySince, SupervisedShop } from './supervised-shop';
+import { fewestReadySince, type ShopOptions, SupervisedShop } from './supervised-shop';
 
 jest.setTimeout(20 * 60_000);
 

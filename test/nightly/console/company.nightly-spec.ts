@@ -6,8 +6,7 @@ import { countClicks } from '../../support/console/console-clicks';
 import { ConsoleUser, sharedBrowser } from '../../support/console/console-page';
 import { describeConsole } from '../../support/console/console-suite';
 import { RunningCompany } from '../../support/console/running-company';
-import { aWorld } from '../../support/node/world';
-import type { Session, TestProject, World } from '../../support/node/world';
+import { aWorld, type Session, type TestProject, type World } from '../../support/node/world';
 
 const laptop = { width: 1280, height: 800 };
 const phone = { width: 390, height: 844 };

@@ -4,8 +4,7 @@ import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
 import { ConsoleUser, field, publish } from '../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../support/console/console-suite';
-import type { TestProject, World } from '../../support/node/world';
-import { accessTokenMs, unique } from '../../support/node/world';
+import { accessTokenMs, type TestProject, unique, type World } from '../../support/node/world';
 
 const jsonSchema = {
   type: 'object',

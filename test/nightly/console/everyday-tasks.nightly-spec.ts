@@ -1,8 +1,7 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { ConsoleUser, field } from '../../support/console/console-page';
 import { describeConsole, setUpBrowser } from '../../support/console/console-suite';
-import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Session, type TestProject, type TestSchema, unique, type World } from '../../support/node/world';
 
 /** A user who finds everything by its visible label. Counts their taps. */
 class TapCountingUser {

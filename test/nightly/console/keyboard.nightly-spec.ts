@@ -2,8 +2,7 @@ import type { Browser, Locator } from 'playwright-core';
 import { ConsoleUser, sharedBrowser } from '../../support/console/console-page';
 import { describeConsole } from '../../support/console/console-suite';
 import { sharedWorld } from '../../support/runner/shared-node';
-import type { Session, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Session, unique, type World } from '../../support/node/world';
 
 /** More than the number of tab stops on any screen. */
 const maxPresses = 80;

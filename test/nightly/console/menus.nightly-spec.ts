@@ -1,8 +1,7 @@
 import type { ConsoleUser } from '../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../support/console/console-suite';
 import type { World } from '../../support/node/world';
-import type { MarkupFixture } from '../../slow/console/screens/markup-fixture';
-import { injectedElement, createMarkupFixture } from '../../slow/console/screens/markup-fixture';
+import { createMarkupFixture, injectedElement, type MarkupFixture } from '../../slow/console/screens/markup-fixture';
 
 describeConsole('the menus and hints of the console', () => {
   let world: World;

@@ -1,8 +1,7 @@
 import type { ConsoleUser } from '../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../support/console/console-suite';
 import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
-import type { TestProject, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type TestProject, unique, type World } from '../../support/node/world';
 
 describeConsole('navigating the console', () => {
   let world: World;

@@ -1,8 +1,7 @@
 import type { Browser } from 'playwright-core';
 import { adminEmail, adminPassword } from '../../cluster/clients/administrator';
 import { createProject } from '../../cluster/clients/workload';
-import type { ClusterOfProcesses } from '../../cluster/processes/cluster-of-processes';
-import { withCluster } from '../../cluster/processes/cluster-of-processes';
+import { type ClusterOfProcesses, withCluster } from '../../cluster/processes/cluster-of-processes';
 import { ConsoleUser, field, publish } from '../../support/console/console-page';
 import { describeConsole } from '../../support/console/console-suite';
 import { launchChromium } from '../../support/docs/documentation-page';

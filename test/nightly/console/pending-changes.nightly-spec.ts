@@ -1,6 +1,5 @@
 import type { Page } from 'playwright-core';
-import { field } from '../../support/console/console-page';
-import type { ConsoleUser } from '../../support/console/console-page';
+import { type ConsoleUser, field } from '../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../support/console/console-suite';
 import type { TestProject, World } from '../../support/node/world';
 

@@ -1,8 +1,7 @@
 import type { ConsoleUser } from '../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../support/console/console-suite';
 import type { World } from '../../support/node/world';
-import type { MarkupFixture } from '../../slow/console/screens/markup-fixture';
-import { createMarkupFixture, markup } from '../../slow/console/screens/markup-fixture';
+import { createMarkupFixture, markup, type MarkupFixture } from '../../slow/console/screens/markup-fixture';
 
 type ReleasedUrl = readonly [url: string, heading: string | RegExp, redirect?: string];
 

@@ -2,8 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { ConsoleUser, sharedBrowser } from '../../support/console/console-page';
 import { describeConsole } from '../../support/console/console-suite';
 import { sharedWorld } from '../../support/runner/shared-node';
-import type { TestProject, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type TestProject, unique, type World } from '../../support/node/world';
 
 const portSchema = { type: 'object', properties: { port: { type: 'integer' } } };
 

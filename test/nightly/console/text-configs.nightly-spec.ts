@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright-core';
-import type { ConsoleUser } from '../../support/console/console-page';
-import { field, publish } from '../../support/console/console-page';
+import { type ConsoleUser, field, publish } from '../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../support/console/console-suite';
 import type { TestProject, World } from '../../support/node/world';
 

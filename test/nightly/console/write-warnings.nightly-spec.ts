@@ -1,8 +1,7 @@
 import type { JsonValue, Warning } from '@config-guardian/values';
 import type { Page } from 'playwright-core';
 import { inAnHour, initialContent, mistakes, MistakeScene } from '../../support/changes/mistakes';
-import type { ConsoleUser } from '../../support/console/console-page';
-import { field } from '../../support/console/console-page';
+import { type ConsoleUser, field } from '../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../support/console/console-suite';
 import { longStages } from '../../support/safety/rollouts';
 import type { World } from '../../support/node/world';

@@ -1,16 +1,13 @@
-import type { ChildProcess } from 'node:child_process';
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { CommandLine, waitForExit, like } from '../../support/cli/command-line';
-import type { CommandOutput } from '../../support/cli/command-line';
+import { CommandLine, type CommandOutput, like, waitForExit } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
 import { withoutRedis, RedisServer } from '../../support/storage/redis-server';
 import { describeUnless } from '../../support/runner/skip-reasons';
-import type { Session, World } from '../../support/node/world';
-import { aWorld } from '../../support/node/world';
+import { aWorld, type Session, type World } from '../../support/node/world';
 
 interface Service {
   readonly child: ChildProcess;

@@ -1,5 +1,11 @@
-import type { JsonValue } from '@config-guardian/values';
-import { isJsonArray, isJsonObject, isSameJsonValue, jsonText, getOwnField } from '@config-guardian/values';
+import {
+  getOwnField,
+  isJsonArray,
+  isJsonObject,
+  isSameJsonValue,
+  jsonText,
+  type JsonValue,
+} from '@config-guardian/values';
 import * as fc from 'fast-check';
 import { envFile } from '../../../apps/cli/src/files/env-file';
 import { FormatError } from '../../../apps/cli/src/files/file-format';

@@ -1,6 +1,12 @@
 import * as fc from 'fast-check';
-import { isSameJsonValue, jsonText, splitLines } from '@config-guardian/values';
-import type { FormatName, JsonObject, JsonValue } from '@config-guardian/values';
+import {
+  type FormatName,
+  isSameJsonValue,
+  type JsonObject,
+  jsonText,
+  type JsonValue,
+  splitLines,
+} from '@config-guardian/values';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { readConfigFile, renderConfigFile } from '../../../apps/cli/src/files/file-formats';
 import { cases } from '../../support/runner/cases';

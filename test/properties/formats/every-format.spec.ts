@@ -2,6 +2,7 @@ import {
   canonicalText,
   diffJson,
   jsonText,
+  type JsonValue,
   MalformedJson,
   mergeDocuments,
   parseJson,
@@ -9,7 +10,6 @@ import {
   StructuralIds,
   UnrepresentableJson,
 } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
 import * as fc from 'fast-check';
 import { applyPatch } from 'rfc6902';
 import { fileFormats } from '../../../apps/cli/src/files/file-formats';

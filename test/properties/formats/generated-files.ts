@@ -1,6 +1,12 @@
 import * as fc from 'fast-check';
-import { isJsonArray, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
+import {
+  isJsonArray,
+  isJsonObject,
+  type JsonObject,
+  jsonText,
+  type JsonValue,
+  parseStored,
+} from '@config-guardian/values';
 import { numbers, texts } from './generated-values';
 
 const propertyFragments = fc.constantFrom(

@@ -1,8 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import * as fc from 'fast-check';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
-import type { OutputFormat } from '../../../apps/cli/src/files/output-formats';
-import { outputFormats } from '../../../apps/cli/src/files/output-formats';
+import { type OutputFormat, outputFormats } from '../../../apps/cli/src/files/output-formats';
 import { texts } from './generated-values';
 
 const joined = (fragments: readonly string[], maxLength: number): fc.Arbitrary<string> =>

@@ -1,6 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { CommittedEntry } from '@config-guardian/raft-node';
-import { startIndexOf } from '@config-guardian/raft-node';
+import { type CommittedEntry, startIndexOf } from '@config-guardian/raft-node';
 import { HashCheckpoints } from '../../../apps/server/src/storage/consensus/hashes/hash-checkpoints';
 import { NodeObservation } from '../../../apps/server/src/storage/consensus/observation/node-observation';
 import { SharedState } from '../../../apps/server/src/storage/consensus/shared-database/shared-state';

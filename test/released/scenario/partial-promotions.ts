@@ -1,7 +1,6 @@
 import { deepStrictEqual } from 'node:assert';
 import type { SeededBasics } from './basics';
-import type { PendingChange } from './change-requests';
-import { open } from './change-requests';
+import { open, type PendingChange } from './change-requests';
 import type { CreatedChangeset, CreatedProject, Seeder } from './seeder';
 
 const text = (port: number, root: string): string => `listen ${port};\n\n# ☕\n\nroot ${root};\n`;

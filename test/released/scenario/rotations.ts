@@ -1,8 +1,7 @@
 import { RolloutHolder } from '../../support/safety/rollout-holder';
 import { logInAs } from '../recorded-users';
 import type { SeededBasics } from './basics';
-import type { ChangeRequest } from './change-requests';
-import { act, untilState } from './change-requests';
+import { act, type ChangeRequest, untilState } from './change-requests';
 import type { Seeder } from './seeder';
 
 /** An approved rotation that is not published in the recorded data. */

@@ -1,8 +1,7 @@
 import { eventually } from '../../support/common/eventually';
 import { RolloutHolder } from '../../support/safety/rollout-holder';
 import type { SeededBasics } from './basics';
-import type { ChangeRequest } from './change-requests';
-import { open, untilState } from './change-requests';
+import { type ChangeRequest, open, untilState } from './change-requests';
 import type { CreatedProject, Seeder } from './seeder';
 import { patch } from './value-changes';
 

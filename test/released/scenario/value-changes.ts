@@ -1,7 +1,6 @@
 import { logInAs } from '../recorded-users';
 import type { SeededBasics } from './basics';
-import type { ChangeRequest, PendingChange } from './change-requests';
-import { act, open, untilState } from './change-requests';
+import { act, type ChangeRequest, open, type PendingChange, untilState } from './change-requests';
 import type { Created, CreatedProject, Seeder } from './seeder';
 
 export const patch = (projectId: string, key: string, path: string, value: unknown): object => ({

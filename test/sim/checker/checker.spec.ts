@@ -1,5 +1,4 @@
-import { configuration } from '@config-guardian/raft';
-import type { Entry, Message, Ready } from '@config-guardian/raft';
+import { configuration, type Entry, type Message, type Ready } from '@config-guardian/raft';
 import { encodeFrame } from '../../../libs/raft-node/src/wal/frame';
 import { encodeRecord } from '../../../libs/raft-node/src/wal/record-codec';
 import { toLogEntry } from '../../../libs/raft-node/src/entry-codec';

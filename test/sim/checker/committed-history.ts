@@ -1,6 +1,5 @@
 import type { Configuration } from '@config-guardian/raft';
-import type { EntryRegistry } from './entries';
-import { nextState } from './entries';
+import { type EntryRegistry, nextState } from './entries';
 import type { LogModel } from './log-model';
 import { require } from './violation';
 

@@ -3,10 +3,13 @@ import { instanceKeyOf } from '../../../apps/server/src/safety/instances/instanc
 import { startupMs } from '../../../apps/server/src/safety/instances/process-kinds.rules';
 import { lossMemoryMs } from '../../../apps/server/src/safety/judging/losses.rules';
 import { splitByEnd } from '../../../apps/server/src/safety/judging/pools.rules';
-import { holdsChange, reportsHealth, youthMs } from '../../../apps/server/src/safety/judging/process.rules';
-import type { ObservedProcess } from '../../../apps/server/src/safety/judging/process.rules';
-import { rankOf } from '../../../apps/server/src/safety/rollouts/rule/cuts.rules';
-import type { RoleLookup } from '../../../apps/server/src/safety/rollouts/rule/cuts.rules';
+import {
+  holdsChange,
+  type ObservedProcess,
+  reportsHealth,
+  youthMs,
+} from '../../../apps/server/src/safety/judging/process.rules';
+import { rankOf, type RoleLookup } from '../../../apps/server/src/safety/rollouts/rule/cuts.rules';
 import type { Audience } from '../../../apps/server/src/safety/rollouts/rule/stage-picks.rules';
 import type { Random } from '../random';
 import type { AppEvent, AppPlan, Damage, Scenario } from './scenario';

@@ -1,7 +1,5 @@
-import { withLiveHolders, workFaults } from './scenario';
-import type { AppEvent, AppPlan, Change, Scenario } from './scenario';
-import { simulate } from './simulation';
-import type { Result } from './simulation';
+import { type AppEvent, type AppPlan, type Change, type Scenario, withLiveHolders, workFaults } from './scenario';
+import { type Result, simulate } from './simulation';
 
 interface SeededRun {
   readonly scenario: { readonly seed: number };

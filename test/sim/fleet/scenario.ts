@@ -2,8 +2,7 @@
 // Times are in milliseconds from the start of the rollout.
 import type { Stage } from '../../../apps/server/src/content/write-gate/stages.rules';
 import { Random } from '../random';
-import { drawWork, logUniform, minute, rolloutMs } from './noise';
-import type { WorkPlan } from './noise';
+import { drawWork, logUniform, minute, rolloutMs, type WorkPlan } from './noise';
 
 /** Changes that spoil an app's work without crashing it. `workload.ts` and `fleet.ts` have their effects. */
 export const workFaults = [

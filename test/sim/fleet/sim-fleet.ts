@@ -3,18 +3,17 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { groupBy } from '../../../apps/server/src/common/group-by';
 import { goals, score } from './goals';
-import { fleetMutants } from './mutants';
-import type { FleetMutant } from './mutants';
+import { type FleetMutant, fleetMutants } from './mutants';
 import {
+  type AppEvent,
   drawHolderScenario,
   drawOutageScenario,
   drawPoolScenario,
   drawScenario,
   drawStartupScenario,
+  type Scenario,
 } from './scenario';
-import type { AppEvent, Scenario } from './scenario';
-import { simulate } from './simulation';
-import type { Result } from './simulation';
+import { type Result, simulate } from './simulation';
 import { checkTurnGoals } from './turns/goals';
 import { drawTurns } from './turns/scenario';
 import { checkUnstagedGoals } from './unstaged/goals';

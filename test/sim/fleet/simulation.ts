@@ -1,6 +1,5 @@
 // Runs one rollout over a simulated fleet, through the server's picking and judging rules.
-import { defaultStages } from '../../../apps/server/src/content/write-gate/stages.rules';
-import type { Stage } from '../../../apps/server/src/content/write-gate/stages.rules';
+import { defaultStages, type Stage } from '../../../apps/server/src/content/write-gate/stages.rules';
 import { holdsChange, silentAfterMs } from '../../../apps/server/src/safety/judging/process.rules';
 import { UnreachableNodes } from '../../../apps/server/src/safety/rollouts/conductor/unreachable-nodes';
 import { rolesOf } from '../../../apps/server/src/safety/rollouts/rule/cuts.rules';
@@ -9,8 +8,7 @@ import { openLedger, stepLedger } from '../../../apps/server/src/safety/rollouts
 import type { AppProgress, Progress } from '../../../apps/server/src/safety/rollouts/rule/progress.rules';
 import { cutStage } from '../../../apps/server/src/safety/rollouts/rule/stage-picks.rules';
 import { describeUntried } from '../../../apps/server/src/safety/rollouts/rule/untried.rules';
-import { judge } from '../../../apps/server/src/safety/rollouts/rule/verdict.rules';
-import type { Outcome } from '../../../apps/server/src/safety/rollouts/rule/verdict.rules';
+import { judge, type Outcome } from '../../../apps/server/src/safety/rollouts/rule/verdict.rules';
 import { Random } from '../random';
 import { Fleet } from './fleet';
 import { isEverRecovered } from './recovery';

@@ -1,5 +1,4 @@
-import type { CommittedEntry, RaftLog } from '@config-guardian/raft-node';
-import { openRaftLog, PeerError } from '@config-guardian/raft-node';
+import { type CommittedEntry, openRaftLog, PeerError, type RaftLog } from '@config-guardian/raft-node';
 import type { Message } from '@config-guardian/raft';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

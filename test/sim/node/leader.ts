@@ -1,12 +1,10 @@
-import type { Configuration, Entry, MemberId, Message } from '@config-guardian/raft';
-import { configuration } from '@config-guardian/raft';
+import { type Configuration, configuration, type Entry, type MemberId, type Message } from '@config-guardian/raft';
 import { writeTimestamp, withHeader } from '../../../libs/raft-node/src/driver/command-header';
 import { toCommittedEntry } from '../../../libs/raft-node/src/driver/apply-queue';
 import type { Random } from '../random';
 import type { Commands } from './registry';
 import type { SimulationContext } from './simulation-context';
-import type { OfferedSnapshot } from './snapshot-offer';
-import { SnapshotOffer } from './snapshot-offer';
+import { type OfferedSnapshot, SnapshotOffer } from './snapshot-offer';
 import type { ReferenceModel } from './reference-model';
 
 const NODE = 'n#1';

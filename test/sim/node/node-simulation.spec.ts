@@ -1,5 +1,4 @@
-import type { NodeOutcome } from './simulation';
-import { simulate } from './simulation';
+import { type NodeOutcome, simulate } from './simulation';
 
 describe('the single-node simulator', () => {
   it.each([2, 4, 6, 18])('finds no violation with seed %i', async (seed) => {

@@ -1,6 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import fs from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
+import fs, { type FileHandle } from 'node:fs/promises';
 
 /**
  * Closes the files that are opened from now on, when it is disposed. A simulated crash leaves the process's files open,

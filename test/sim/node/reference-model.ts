@@ -1,7 +1,6 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
 import type { CommandRegistry } from '../../../apps/server/src/storage/consensus/command.registry';
-import type { StatePosition } from '../../../apps/server/src/storage/consensus/state-machine';
-import { StateMachine } from '../../../apps/server/src/storage/consensus/state-machine';
+import { StateMachine, type StatePosition } from '../../../apps/server/src/storage/consensus/state-machine';
 import type { RowChange } from '../../../apps/server/src/storage/consensus/state/transaction';
 import type { TableLayout } from '../../../apps/server/src/storage/database/table-layout';
 import type { Schema, StoredRow, Tables } from './database/tables';

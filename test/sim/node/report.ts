@@ -1,5 +1,4 @@
-import type { NodeArguments } from './arguments';
-import { DEFAULT_DURATION_MS } from './arguments';
+import { DEFAULT_DURATION_MS, type NodeArguments } from './arguments';
 import { NODE_COUNTS, emptyNodeCounts } from './counts';
 import type { NodeOutcome } from './simulation';
 import { emptyCrashCounts, SIDES, STEPS } from './steps';

@@ -1,10 +1,8 @@
 import { parseOrPrintUsage } from '../arguments';
 import { inParallel } from '../pool';
-import type { NodeArguments } from './arguments';
-import { readArguments, USAGE } from './arguments';
+import { type NodeArguments, readArguments, USAGE } from './arguments';
 import { formatFailure, NodeTotals, report } from './report';
-import type { NodeOutcome } from './simulation';
-import { simulate } from './simulation';
+import { type NodeOutcome, simulate } from './simulation';
 
 /** The entry point of `npm run sim:node`. See `arguments.ts` for the options. */
 async function main(): Promise<void> {

@@ -1,8 +1,6 @@
 import { Random } from '../random';
-import type { NodeCounts } from './counts';
-import { emptyNodeCounts } from './counts';
-import type { CrashCounts } from './steps';
-import { CrashPlan, emptyCrashCounts } from './steps';
+import { emptyNodeCounts, type NodeCounts } from './counts';
+import { type CrashCounts, CrashPlan, emptyCrashCounts } from './steps';
 import { VirtualTime } from './virtual-time';
 
 /** The invariants that must hold across any crash. */

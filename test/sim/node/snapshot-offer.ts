@@ -2,8 +2,11 @@ import { createHash } from 'node:crypto';
 import { historyTables } from '../../../apps/server/src/storage/consensus/snapshots/read-history';
 import { toLine, rowTexts } from '../../../apps/server/src/storage/consensus/snapshots/snapshot-lines';
 import { encodeManifest } from '../../../libs/raft-node/src/driver/snapshots/manifest';
-import type { ChunkRequest, HistoryRequest } from '../../../libs/raft-node/src/driver/snapshots/snapshot-protocol';
-import { encodePart } from '../../../libs/raft-node/src/driver/snapshots/snapshot-protocol';
+import {
+  type ChunkRequest,
+  encodePart,
+  type HistoryRequest,
+} from '../../../libs/raft-node/src/driver/snapshots/snapshot-protocol';
 import { PeerError } from '../../../libs/raft-node/src/transport/transport';
 import type { Random } from '../random';
 import type { ReferenceModel } from './reference-model';

@@ -1,7 +1,6 @@
 import { sendRaw } from '../../support/http/raw-http';
 import { SsoSetup } from '../../support/access/sso-setup';
-import type { World } from '../../support/node/world';
-import { aWorld } from '../../support/node/world';
+import { aWorld, type World } from '../../support/node/world';
 
 const routes = [
   'GET /',

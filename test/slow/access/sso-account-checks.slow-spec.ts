@@ -7,14 +7,12 @@ import { ConsensusService } from '../../../apps/server/src/storage/consensus/con
 import { RaftMetaEntity } from '../../../apps/server/src/storage/consensus/tables/raft-meta.entity';
 import { takeSnapshot } from '../../../apps/server/src/storage/consensus/snapshots/take-snapshot';
 import { createDataSource } from '../../../apps/server/src/storage/database/data-source';
-import type { ConsoleSession } from '../../support/access/sso-setup';
-import { SsoSetup } from '../../support/access/sso-setup';
+import { type ConsoleSession, SsoSetup } from '../../support/access/sso-setup';
 import { createRegistry } from '../../support/node/every-feature';
 import { eventually } from '../../support/common/eventually';
 import { queryOnce, temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { takeBackup } from '../../support/node/backup-fixture';
-import type { World } from '../../support/node/world';
-import { aWorld } from '../../support/node/world';
+import { aWorld, type World } from '../../support/node/world';
 
 let sso: SsoSetup;
 let world: World;

@@ -1,8 +1,7 @@
 import { PinoLogger } from 'nestjs-pino';
 import { MockProvider } from '../../support/access/mock-provider';
 import { PlainBrowser } from '../../support/access/plain-browser';
-import type { ProviderProfile } from '../../support/access/provider-profiles';
-import { providerProfiles } from '../../support/access/provider-profiles';
+import { type ProviderProfile, providerProfiles } from '../../support/access/provider-profiles';
 import { fullAccess, noAccess, SsoWorld } from '../../support/access/sso-world';
 
 let sso: SsoWorld<MockProvider>;

@@ -3,8 +3,7 @@ import { eventually } from '../../support/common/eventually';
 import { Mailer } from '../../support/access/mailer';
 import { PlainBrowser } from '../../support/access/plain-browser';
 import { expectProblem } from '../../support/http/problem';
-import type { World } from '../../support/node/world';
-import { aWorld } from '../../support/node/world';
+import { aWorld, type World } from '../../support/node/world';
 
 let sso: SsoSetup;
 let world: World;

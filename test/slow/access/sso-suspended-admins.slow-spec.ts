@@ -3,8 +3,7 @@ import { MockProvider } from '../../support/access/mock-provider';
 import { PlainBrowser } from '../../support/access/plain-browser';
 import { expectProblem } from '../../support/http/problem';
 import { providerProfiles } from '../../support/access/provider-profiles';
-import type { SsoUser } from '../../support/access/sso-world';
-import { SsoWorld } from '../../support/access/sso-world';
+import { type SsoUser, SsoWorld } from '../../support/access/sso-world';
 
 let sso: SsoWorld<MockProvider>;
 const password = 'correct horse battery';

@@ -14,10 +14,8 @@ import { eventually } from '../../support/common/eventually';
 import { Mailer } from '../../support/access/mailer';
 import { MockProvider } from '../../support/access/mock-provider';
 import { expectProblem } from '../../support/http/problem';
-import type { OAuthError, ProviderProfile } from '../../support/access/provider-profiles';
-import { providerProfiles } from '../../support/access/provider-profiles';
-import type { SsoUser } from '../../support/access/sso-world';
-import { fullAccess, minuteMs, noAccess, SsoWorld } from '../../support/access/sso-world';
+import { type OAuthError, type ProviderProfile, providerProfiles } from '../../support/access/provider-profiles';
+import { fullAccess, minuteMs, noAccess, type SsoUser, SsoWorld } from '../../support/access/sso-world';
 
 let sso: SsoWorld<MockProvider>;
 let consensus: ConsensusService;

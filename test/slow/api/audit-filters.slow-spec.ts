@@ -1,8 +1,7 @@
 import { Changesets, update } from '../../support/changes/changesets';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { Session, TestSchema, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Session, type TestSchema, unique, type World } from '../../support/node/world';
 
 interface AuditRecord {
   readonly index: number;

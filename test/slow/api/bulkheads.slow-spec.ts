@@ -1,5 +1,4 @@
-import { request } from 'node:http';
-import type { IncomingMessage } from 'node:http';
+import { type IncomingMessage, request } from 'node:http';
 import type { Response } from 'supertest';
 import { History } from '../../../apps/server/src/storage/consensus/history';
 import { SchemaValidator } from '../../../apps/server/src/content/schemas/validation/schema-validator';
@@ -7,8 +6,14 @@ import { PasswordHasher } from '../../../apps/server/src/access/users/password-h
 import { eventually } from '../../support/common/eventually';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
-import { portSchema, unique } from '../../support/node/world';
+import {
+  portSchema,
+  type Session,
+  type TestProject,
+  type TestSchema,
+  unique,
+  type World,
+} from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

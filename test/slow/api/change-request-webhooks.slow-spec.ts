@@ -3,8 +3,12 @@ import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
 import { ChangeRequests, editRequest } from '../../support/changes/change-requests';
 import { replace, ValueChanges } from '../../support/changes/value-changes';
-import type { ReceivedDelivery } from '../../support/delivery/webhook-receiver';
-import { respondWith, verifyDelivery, WebhookReceiver } from '../../support/delivery/webhook-receiver';
+import {
+  type ReceivedDelivery,
+  respondWith,
+  verifyDelivery,
+  WebhookReceiver,
+} from '../../support/delivery/webhook-receiver';
 import type { Session, TestProject, World } from '../../support/node/world';
 
 const requestEvents = ['opened', 'approved', 'rejected', 'published', 'failed', 'ended'].map(

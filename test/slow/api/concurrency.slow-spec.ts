@@ -2,8 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { SchemaChecks } from '../../../apps/server/src/content/schemas/schema-checks';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { Session, TestProject, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Session, type TestProject, unique, type World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -1,8 +1,7 @@
 import type { Response } from 'supertest';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { Method, TestProject, TestSchema, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Method, type TestProject, type TestSchema, unique, type World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -2,8 +2,7 @@ import type { Response } from 'supertest';
 import { eventually } from '../../support/common/eventually';
 import { expectProblem } from '../../support/http/problem';
 import { sharedWorld } from '../../support/runner/shared-node';
-import type { Method, TestProject, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Method, type TestProject, unique, type World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

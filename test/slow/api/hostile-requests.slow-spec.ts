@@ -4,8 +4,7 @@ import { applyPatch } from 'rfc6902';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
 import { sendRaw } from '../../support/http/raw-http';
-import type { TestProject, TestSchema, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type TestProject, type TestSchema, unique, type World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -2,8 +2,7 @@ import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consen
 import { eventually } from '../../support/common/eventually';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { Method, TestProject, TestSchema, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Method, type TestProject, type TestSchema, unique, type World } from '../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -3,8 +3,7 @@ import type { Response, Test } from 'supertest';
 import { aConfigWithEveryNotation } from '../../support/content/every-notation';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
-import type { Session, TestProject, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Session, type TestProject, unique, type World } from '../../support/node/world';
 
 let world: World;
 beforeAll(async () => void (world = await sharedWorld()));

@@ -1,6 +1,12 @@
 import { sharedWorld } from '../../support/runner/shared-node';
-import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
-import { adminEmail, unique } from '../../support/node/world';
+import {
+  adminEmail,
+  type Session,
+  type TestProject,
+  type TestSchema,
+  unique,
+  type World,
+} from '../../support/node/world';
 
 type Caller = Pick<Session, 'accessToken'>;
 

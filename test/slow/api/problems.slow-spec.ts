@@ -4,8 +4,7 @@ import { problemCodes } from '../../../apps/server/src/common/problems/problems'
 import { expectProblem } from '../../support/http/problem';
 import { sendRaw } from '../../support/http/raw-http';
 import { root, testFiles } from '../../support/runner/test-files.cjs';
-import type { World } from '../../support/node/world';
-import { aWorld, unique } from '../../support/node/world';
+import { aWorld, unique, type World } from '../../support/node/world';
 import { accessProblems } from '../../e2e/problem-cases/access';
 import { badRequests } from '../../e2e/problem-cases/bad-requests';
 import { ProblemFixture } from '../../e2e/problem-cases/case';

@@ -2,8 +2,7 @@ import { ChangeRequests } from '../../support/changes/change-requests';
 import { Changesets, remove, update } from '../../support/changes/changesets';
 import { expectProblem } from '../../support/http/problem';
 import { sharedWorld } from '../../support/runner/shared-node';
-import type { Session, TestProject, World } from '../../support/node/world';
-import { unique } from '../../support/node/world';
+import { type Session, type TestProject, unique, type World } from '../../support/node/world';
 
 let world: World;
 let changesets: Changesets;

@@ -8,8 +8,7 @@ import { eventually } from '../../support/common/eventually';
 import { freezeLogClock, inMinutes, skipMinutes } from '../../support/common/frozen-clock';
 import { expectProblem } from '../../support/http/problem';
 import { replace, ValueChanges } from '../../support/changes/value-changes';
-import { aWorld } from '../../support/node/world';
-import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
+import { aWorld, type Session, type TestProject, type TestSchema, type World } from '../../support/node/world';
 
 let world: World;
 let requests: ChangeRequests;

@@ -17,8 +17,7 @@ import { aConsumer } from '../../support/delivery/linked-projects';
 import { longStages, Rollouts } from '../../support/safety/rollouts';
 import { downloadBackup, tablesContaining } from '../../support/storage/stored-values';
 import { replace, ValueChanges } from '../../support/changes/value-changes';
-import { aWorld, unique } from '../../support/node/world';
-import type { TestProject, TestSchema, World } from '../../support/node/world';
+import { aWorld, type TestProject, type TestSchema, unique, type World } from '../../support/node/world';
 
 const engines = {
   raft: {},

@@ -4,8 +4,7 @@ import { LogClock } from '../../../apps/server/src/storage/consensus/log/log-clo
 import { CommandLine, like } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
 import { replace, ValueChanges } from '../../support/changes/value-changes';
-import { aWorld } from '../../support/node/world';
-import type { TestSchema, World } from '../../support/node/world';
+import { aWorld, type TestSchema, type World } from '../../support/node/world';
 
 let world: World;
 let schema: TestSchema;

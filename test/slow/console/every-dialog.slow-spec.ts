@@ -1,16 +1,12 @@
 import type { Browser } from 'playwright-core';
 import { ConsoleUser } from '../../support/console/console-page';
 import { describeConsole } from '../../support/console/console-suite';
-import type { Scene } from '../../support/console/dialog-crawl/dialog-crawl';
-import { DialogCrawl } from '../../support/console/dialog-crawl/dialog-crawl';
-import type { MarkedConsole } from '../../support/console/dialog-crawl/marked-console';
-import { useMarkedConsole } from '../../support/console/dialog-crawl/marked-console';
+import { DialogCrawl, type Scene } from '../../support/console/dialog-crawl/dialog-crawl';
+import { type MarkedConsole, useMarkedConsole } from '../../support/console/dialog-crawl/marked-console';
 import { launchChromium } from '../../support/docs/documentation-page';
-import type { World } from '../../support/node/world';
-import { aWorld } from '../../support/node/world';
+import { aWorld, type World } from '../../support/node/world';
 import { isNightly, sampleUnlessNightly } from '../../support/runner/cases';
-import type { DialogFixture } from './dialog-scenes';
-import { createDialogFixture } from './dialog-scenes';
+import { createDialogFixture, type DialogFixture } from './dialog-scenes';
 import { injectedElement } from './screens/markup-fixture';
 
 const doesNotWrite = 'It does not write.';

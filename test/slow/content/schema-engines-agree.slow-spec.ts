@@ -1,13 +1,11 @@
 import * as fc from 'fast-check';
-import { setOwnField } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, setOwnField } from '@config-guardian/values';
 import { Rejected } from '../../../apps/server/src/common/problems/rejected';
 import { compileWithAjv } from '../../../apps/server/src/content/schemas/validation/ajv-engine';
 import { dialectOf } from '../../../apps/server/src/content/schemas/validation/dialect';
 import { compileWithHyperjump } from '../../../apps/server/src/content/schemas/validation/hyperjump-engine';
 import { linkSchema } from '../../../apps/server/src/content/schemas/validation/schema-compiler';
-import type { Draft } from '../../../apps/server/src/content/schemas/validation/validation.types';
-import { drafts } from '../../../apps/server/src/content/schemas/validation/validation.types';
+import { type Draft, drafts } from '../../../apps/server/src/content/schemas/validation/validation.types';
 import { cases } from '../../support/runner/cases';
 
 const name = fc.constantFrom('a', 'b', 'ab', 'toString', 'constructor', 'valueOf', '$ref', '$id', 'x/y', '~', '');

@@ -17,13 +17,11 @@ import { OtlpReceiver } from '../../support/node/otlp-receiver';
 import { temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { sendRaw } from '../../support/http/raw-http';
 import { RedisServer, withoutRedis } from '../../support/storage/redis-server';
-import type { TestProject } from '../../support/node/remote-world';
-import { logIn, RemoteWorld } from '../../support/node/remote-world';
+import { logIn, RemoteWorld, type TestProject } from '../../support/node/remote-world';
 import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
 import { Canary } from './secret-canaries/canary';
 import { RecordingClient } from './secret-canaries/recording-client';
-import type { ProjectAccess } from './secret-canaries/scenario';
-import { writeEverywhere } from './secret-canaries/scenario';
+import { type ProjectAccess, writeEverywhere } from './secret-canaries/scenario';
 
 /**
  * `secretCanary` appears only in secret values. `publicCanary` appears next to them in public data, as a control that

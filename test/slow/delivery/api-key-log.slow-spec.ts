@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import { request } from 'node:http';
-import type { IncomingMessage } from 'node:http';
+import { type IncomingMessage, request } from 'node:http';
 import { eventually } from '../../support/common/eventually';
 import { requestsWithApiKey } from '../../support/delivery/api-key-requests';
 import { NodeWithWorkers } from '../../support/delivery/node-with-workers';

@@ -4,8 +4,7 @@ import { ChangesetWriter } from '../../../apps/server/src/changes/changesets/cha
 import { connect } from '../../../libs/client/src';
 import { CommandLine } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
-import type { World } from '../../support/node/world';
-import { aWorld } from '../../support/node/world';
+import { aWorld, type World } from '../../support/node/world';
 
 let world: World;
 beforeAll(async () => {

@@ -2,8 +2,7 @@ import type { Test } from 'supertest';
 import { connect } from '../../../libs/client/src';
 import { eventually } from '../../support/common/eventually';
 import { expectProblem } from '../../support/http/problem';
-import type { TestProject, TestSchema } from '../../support/node/world';
-import { World } from '../../support/node/world';
+import { type TestProject, type TestSchema, World } from '../../support/node/world';
 
 const accept = 'accept=deletes-followed-config';
 

@@ -1,6 +1,5 @@
 import { renameSync } from 'node:fs';
-import { request } from 'node:http';
-import type { IncomingMessage } from 'node:http';
+import { type IncomingMessage, request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { aConfigWithEveryNotation } from '../../support/content/every-notation';
 import { expectDownloads } from '../../support/node/downloads';

@@ -1,6 +1,5 @@
 import type { PinoLogger } from 'nestjs-pino';
-import { createTestDatabase } from '../../support/postgres/postgres';
-import type { TestDatabase } from '../../support/postgres/postgres';
+import { createTestDatabase, type TestDatabase } from '../../support/postgres/postgres';
 import { queryOnce } from '../../support/postgres/postgres-directory';
 import { parseSettings } from '../../../apps/server/src/common/settings/settings';
 import { describeDatabaseFailure } from '../../../apps/server/src/storage/database/database-fault';

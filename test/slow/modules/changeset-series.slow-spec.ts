@@ -1,11 +1,9 @@
 import { aContext } from '../../support/storage/consensus';
-import type { TestProject, TestSchema, World } from '../../support/node/world';
-import { aWorld, portSchema } from '../../support/node/world';
+import { aWorld, portSchema, type TestProject, type TestSchema, type World } from '../../support/node/world';
 import type { RequestContext } from '../../../apps/server/src/common/http/request-context';
 import type { Rejected } from '../../../apps/server/src/common/problems/rejected';
 import type { ChangesetResponse } from '../../../apps/server/src/changes/changesets/changeset-history';
-import type { SeriesInput } from '../../../apps/server/src/changes/changeset-api/changeset-series';
-import { ChangesetSeries } from '../../../apps/server/src/changes/changeset-api/changeset-series';
+import { ChangesetSeries, type SeriesInput } from '../../../apps/server/src/changes/changeset-api/changeset-series';
 import type { ChangeInput } from '../../../apps/server/src/changes/changesets/change-input';
 
 let world: World;

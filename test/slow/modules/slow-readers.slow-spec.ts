@@ -1,9 +1,7 @@
 import express from 'express';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { Server } from 'node:http';
-import { connect } from 'node:net';
-import type { AddressInfo, Socket } from 'node:net';
+import { createServer, type Server } from 'node:http';
+import { type AddressInfo, connect, type Socket } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 import { slowReaderTimeout } from '../../../apps/server/src/common/http/middleware/slow-readers.middleware';
 

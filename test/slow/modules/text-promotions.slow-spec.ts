@@ -3,8 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { mergeTexts } from '../../../apps/server/src/changes/environments/merge/merge-texts';
-import type { TextMode } from '../../../apps/server/src/changes/environments/merge/merge-texts';
+import { mergeTexts, type TextMode } from '../../../apps/server/src/changes/environments/merge/merge-texts';
 import { Random } from '../../sim/random';
 import { cases } from '../../support/runner/cases';
 

@@ -5,8 +5,7 @@ import { ApiClient } from '../../support/http/api-client';
 import { freePort } from '../../support/common/free-port';
 import { NodeProcess } from '../../support/node/node-process';
 import { OperatorCommand } from '../../support/node/operator-command';
-import { createNodeDatabase, createTestDatabase } from '../../support/postgres/postgres';
-import type { TestDatabase } from '../../support/postgres/postgres';
+import { createNodeDatabase, createTestDatabase, type TestDatabase } from '../../support/postgres/postgres';
 import { temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { adminEmail, adminPassword } from '../../support/node/remote-world';
 

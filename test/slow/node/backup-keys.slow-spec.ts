@@ -5,8 +5,7 @@ import { ApiClient } from '../../support/http/api-client';
 import { NodeProcess } from '../../support/node/node-process';
 import { OperatorCommand } from '../../support/node/operator-command';
 import { adminPassword } from '../../support/node/remote-world';
-import { createTestDatabase } from '../../support/postgres/postgres';
-import type { TestDatabase } from '../../support/postgres/postgres';
+import { createTestDatabase, type TestDatabase } from '../../support/postgres/postgres';
 import { temporaryDirectory } from '../../support/postgres/postgres-directory';
 
 // The tests share one node, and run in order.

@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { settingDefinitions } from '../../../apps/server/src/common/settings/settings';
 import type { Setting } from '../../../apps/server/src/common/settings/setting';
 import { temporaryDirectory } from '../../support/postgres/postgres-directory';
-import type { FailedStart } from '../../support/node/failed-start';
-import { startWithInvalidSettings } from '../../support/node/failed-start';
+import { type FailedStart, startWithInvalidSettings } from '../../support/node/failed-start';
 
 /** Excludes NO_PROXY and the OpenTelemetry variables, whose invalid values are ignored. */
 const strictSettings = (Object.values(settingDefinitions) as readonly Setting<unknown>[]).filter(

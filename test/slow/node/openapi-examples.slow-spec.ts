@@ -13,8 +13,7 @@ import { ExampleScene } from '../../support/docs/example-scene';
 import { openApiDocument } from '../../support/http/openapi-document';
 import { checkEvent } from '../../support/http/openapi-responses';
 import { NodeProcess } from '../../support/node/node-process';
-import { aWorld, unique } from '../../support/node/world';
-import type { World } from '../../support/node/world';
+import { aWorld, unique, type World } from '../../support/node/world';
 
 const operations = operationsOf(JSON.parse(openApiDocument()) as OpenAPIObject);
 const examples = operations.flatMap(({ operationId = '', tags = [], requestBody }) =>

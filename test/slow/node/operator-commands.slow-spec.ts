@@ -7,10 +7,8 @@ import { ApiClient } from '../../support/http/api-client';
 import { eventually } from '../../support/common/eventually';
 import { itUnless, withoutTraversal, withoutRoot } from '../../support/runner/skip-reasons';
 import { NodeProcess } from '../../support/node/node-process';
-import type { CommandExit } from '../../support/node/operator-command';
-import { OperatorCommand } from '../../support/node/operator-command';
-import { createNodeDatabase } from '../../support/postgres/postgres';
-import type { TestDatabase } from '../../support/postgres/postgres';
+import { type CommandExit, OperatorCommand } from '../../support/node/operator-command';
+import { createNodeDatabase, type TestDatabase } from '../../support/postgres/postgres';
 import { temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { adminEmail } from '../../support/node/remote-world';
 

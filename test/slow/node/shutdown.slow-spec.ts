@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { readdirSync, realpathSync, rmSync } from 'node:fs';
-import { connect } from 'node:net';
-import type { Socket } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { ApiClient } from '../../support/http/api-client';
 import { sampleUnlessNightly } from '../../support/runner/cases';
@@ -9,8 +8,7 @@ import { ConfigWriter } from '../../support/content/config-writer';
 import { EmbeddedServer } from '../../support/postgres/embedded-server';
 import { eventually } from '../../support/common/eventually';
 import { FrozenPostgres } from '../../support/postgres/frozen-postgres';
-import { NodeProcess } from '../../support/node/node-process';
-import type { NodeExit } from '../../support/node/node-process';
+import { type NodeExit, NodeProcess } from '../../support/node/node-process';
 import { temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { readResponse } from '../../support/http/raw-http';
 import { adminEmail, adminPassword } from '../../support/node/remote-world';

@@ -4,8 +4,7 @@ import { CommandLine } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
 import { Rollouts } from '../../support/safety/rollouts';
 import { DocumentationPage, withoutChromium } from '../../support/docs/documentation-page';
-import { adminPassword, aWorld } from '../../support/node/world';
-import type { World } from '../../support/node/world';
+import { adminPassword, aWorld, type World } from '../../support/node/world';
 import { describeUnless } from '../../support/runner/skip-reasons';
 
 describeUnless(withoutChromium, 'Swagger UI', () => {

@@ -6,8 +6,7 @@ import { adminEmail, adminPassword, logIn, RemoteWorld } from '../../support/nod
 import { Rollouts } from '../../support/safety/rollouts';
 import { queryOnce } from '../../support/postgres/postgres-directory';
 import { replace, ValueChanges } from '../../support/changes/value-changes';
-import { aWorld } from '../../support/node/world';
-import type { World } from '../../support/node/world';
+import { aWorld, type World } from '../../support/node/world';
 
 /** Short stages make the reports frequent. Instances that are still starting keep the rollout in the first one. */
 const stages = [10, 100].map((percent) => ({ percent, seconds: 1 }));

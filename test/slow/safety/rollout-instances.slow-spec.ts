@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { chmodSync, existsSync } from 'node:fs';
-import { createServer } from 'node:http';
-import type { Server } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { connect } from '@config-guardian/client';

@@ -1,8 +1,7 @@
 import { takeBackup } from '../../support/node/backup-fixture';
 import { adminEmail, adminPassword, logIn, RemoteWorld } from '../../support/node/remote-world';
 import { Rollouts } from '../../support/safety/rollouts';
-import { aWorld } from '../../support/node/world';
-import type { World } from '../../support/node/world';
+import { aWorld, type World } from '../../support/node/world';
 
 const stages = [50, 100].map((percent) => ({ percent, seconds: 1 }));
 const safeguards = { stages, sizeGuard: true };

@@ -1,17 +1,14 @@
 import { RolloutConductor } from '../../../apps/server/src/safety/rollouts/conductor/rollout-conductor';
-import { connect } from '../../../libs/client/src';
-import type { LiveConfigs } from '../../../libs/client/src';
+import { connect, type LiveConfigs } from '../../../libs/client/src';
 import { ChangeRequests } from '../../support/changes/change-requests';
 import { CommandLine } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
 import { EventStream } from '../../support/delivery/event-stream';
 import { aConsumer, unshare } from '../../support/delivery/linked-projects';
-import { RolloutHolder } from '../../support/safety/rollout-holder';
-import type { HolderOptions } from '../../support/safety/rollout-holder';
+import { type HolderOptions, RolloutHolder } from '../../support/safety/rollout-holder';
 import { longStages, Rollouts } from '../../support/safety/rollouts';
 import type { Session, TestProject, TestSchema } from '../../support/node/remote-world';
-import { aWorld } from '../../support/node/world';
-import type { World } from '../../support/node/world';
+import { aWorld, type World } from '../../support/node/world';
 
 const halves = [50, 100].map((percent) => ({ percent, seconds: 1 }));
 

@@ -1,14 +1,11 @@
 import { once } from 'node:events';
-import { createServer } from 'node:net';
-import type { Socket } from 'node:net';
+import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { ApiClient } from '../../support/http/api-client';
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
-import { NodeProcess } from '../../support/node/node-process';
-import type { NodeExit } from '../../support/node/node-process';
-import type { TestDatabase } from '../../support/postgres/postgres';
-import { createNodeDatabase } from '../../support/postgres/postgres';
+import { type NodeExit, NodeProcess } from '../../support/node/node-process';
+import { createNodeDatabase, type TestDatabase } from '../../support/postgres/postgres';
 import { temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { TcpProxy } from '../../support/http/tcp-proxy';
 import { adminPassword } from '../../support/node/remote-world';

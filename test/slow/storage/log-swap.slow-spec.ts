@@ -1,5 +1,13 @@
-import type { FileSystem, LogContinuation, OpenFile } from '@config-guardian/raft-node';
-import { DirectoryInUse, memberId, RealFileSystem, StoppedLog, writeContinuedLog } from '@config-guardian/raft-node';
+import {
+  DirectoryInUse,
+  type FileSystem,
+  type LogContinuation,
+  memberId,
+  type OpenFile,
+  RealFileSystem,
+  StoppedLog,
+  writeContinuedLog,
+} from '@config-guardian/raft-node';
 import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import 'reflect-metadata';

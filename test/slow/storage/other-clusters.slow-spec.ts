@@ -3,8 +3,7 @@ import { takeBackup } from '../../support/node/backup-fixture';
 import { EventStream } from '../../support/delivery/event-stream';
 import { expectProblem } from '../../support/http/problem';
 import type { RemoteWorld, Session } from '../../support/node/remote-world';
-import type { World } from '../../support/node/world';
-import { adminEmail, adminPassword, aWorld } from '../../support/node/world';
+import { adminEmail, adminPassword, aWorld, type World } from '../../support/node/world';
 
 /** One cluster's `app` config, with the credentials of its administrator and its clients. */
 interface Target {

@@ -7,8 +7,10 @@ import { eventually } from '../../support/common/eventually';
 import { openedDataSource, PersistedNode } from '../../support/storage/persisted-node';
 import { aConfigRow, aProjectRow, aRevisionRow, aSchemaRow } from '../../support/storage/rows';
 import { databaseRows, stateRows } from '../../support/storage/state-rows';
-import { startEmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import {
+  type EmbeddedPostgres,
+  startEmbeddedPostgres,
+} from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 import { runMigrations } from '../../../apps/server/src/storage/database/run-migrations';
 import { isTransient } from '../../../apps/server/src/storage/database/transient-error';
 

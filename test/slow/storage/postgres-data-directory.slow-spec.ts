@@ -5,8 +5,10 @@ import { eventually } from '../../support/common/eventually';
 import { itUnless, machineLimit, withoutMounts, withoutProc, withoutRoot } from '../../support/runner/skip-reasons';
 import { isRoot, queryOnce, temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { HostProcess } from '../../support/postgres/postgres-host-process';
-import { startEmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import {
+  type EmbeddedPostgres,
+  startEmbeddedPostgres,
+} from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 
 const directory = temporaryDirectory();
 const log = (): void => undefined;

@@ -1,5 +1,4 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { once } from 'node:events';
@@ -9,8 +8,10 @@ import { eventually } from '../../support/common/eventually';
 import { itUnless, withoutProc } from '../../support/runner/skip-reasons';
 import { isRoot, queryOnce, temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { HostProcess } from '../../support/postgres/postgres-host-process';
-import { startEmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import {
+  type EmbeddedPostgres,
+  startEmbeddedPostgres,
+} from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 import {
   postgresProcessesOf,
   inspectProcess,

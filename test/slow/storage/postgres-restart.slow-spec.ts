@@ -3,8 +3,10 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../../support/common/eventually';
 import { queryOnce, temporaryDirectory } from '../../support/postgres/postgres-directory';
-import { startEmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import {
+  type EmbeddedPostgres,
+  startEmbeddedPostgres,
+} from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 import { inspectProcess } from '../../../apps/server/src/storage/database/embedded-postgres/running-process';
 
 const directory = temporaryDirectory();

@@ -4,8 +4,7 @@ import type { Test } from 'supertest';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { CommandLine } from '../../support/cli/command-line';
 import { expectProblem } from '../../support/http/problem';
-import type { TestProject, TestSchema, World } from '../../support/node/world';
-import { aWorld } from '../../support/node/world';
+import { aWorld, type TestProject, type TestSchema, type World } from '../../support/node/world';
 
 const mebibyte = 1024 ** 2;
 const budgetBytes = 8 * mebibyte;

@@ -5,8 +5,7 @@ import { freezeLogClock, skipMinutes, skipSeconds } from '../../support/common/f
 import { aConsumer } from '../../support/delivery/linked-projects';
 import { expectProblem } from '../../support/http/problem';
 import { unique } from '../../support/node/remote-world';
-import type { Session, TestProject, World } from '../../support/node/world';
-import { aWorld } from '../../support/node/world';
+import { aWorld, type Session, type TestProject, type World } from '../../support/node/world';
 
 let world: World;
 let shell: CommandLine;

@@ -1,8 +1,7 @@
 import type { Response } from 'supertest';
 import { eventually } from '../../support/common/eventually';
 import { expectProblem } from '../../support/http/problem';
-import { aWorld } from '../../support/node/world';
-import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
+import { aWorld, type Session, type TestProject, type TestSchema, type World } from '../../support/node/world';
 import { Deadline } from '../../../apps/server/src/common/deadline';
 
 let world: World;

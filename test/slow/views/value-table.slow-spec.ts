@@ -1,7 +1,6 @@
 import type { ValueTableDto } from '../../../apps/server/src/views/value-table/value-table.dto';
 import { ConfigSearch } from '../../../apps/server/src/content/configs/search/config-search';
-import { aWorld } from '../../support/node/world';
-import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
+import { aWorld, type Session, type TestProject, type TestSchema, type World } from '../../support/node/world';
 
 describe('values by environment', () => {
   let world: World;

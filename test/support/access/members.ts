@@ -7,8 +7,7 @@ import { rolesFeature } from '../../../apps/server/src/access/roles/roles.featur
 import { createFirstAdmin } from '../../../apps/server/src/access/users/commands/create-first-admin.command';
 import { createUser } from '../../../apps/server/src/access/users/commands/create-user.command';
 import { usersFeature } from '../../../apps/server/src/access/users/users.feature';
-import type { MachineWithLog } from '../storage/state-machine';
-import { aMachine } from '../storage/state-machine';
+import { aMachine, type MachineWithLog } from '../storage/state-machine';
 
 export const asRoot = { actor: 'root' };
 

@@ -1,11 +1,9 @@
 import { generateKeyPairSync, randomUUID, sign } from 'node:crypto';
 import { once } from 'node:events';
-import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import type { ProviderAccount } from './identity-provider';
-import { providerClient } from './identity-provider';
+import { type ProviderAccount, providerClient } from './identity-provider';
 import type { OAuthError, ProviderProfile } from './provider-profiles';
 
 interface Reply {

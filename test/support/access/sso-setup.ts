@@ -1,6 +1,5 @@
 import { Balancer } from '../http/balancer';
-import type { ProviderAccount } from './identity-provider';
-import { IdentityProvider, providerClient } from './identity-provider';
+import { IdentityProvider, type ProviderAccount, providerClient } from './identity-provider';
 import { PlainBrowser } from './plain-browser';
 import { unique } from '../node/remote-world';
 

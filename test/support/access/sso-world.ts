@@ -1,11 +1,9 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { AccountCheckScheduler } from '../../../apps/server/src/access/sso/account-check-scheduler';
 import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
-import type { ConsoleSession, TestProvider } from './sso-setup';
-import { SsoSetup } from './sso-setup';
+import { type ConsoleSession, SsoSetup, type TestProvider } from './sso-setup';
 import type { ProviderAccount } from './identity-provider';
-import type { World } from '../node/world';
-import { aWorld, unique } from '../node/world';
+import { aWorld, unique, type World } from '../node/world';
 
 export const minuteMs = 60_000;
 

@@ -1,6 +1,5 @@
 import type { ApplyChangeset } from '../../../apps/server/src/changes/changesets/changeset-payload';
-import type { ChangesetItem } from '../../../apps/server/src/changes/changesets/changeset.rules';
-import { lastVersionOf } from '../../../apps/server/src/changes/changesets/changeset.rules';
+import { type ChangesetItem, lastVersionOf } from '../../../apps/server/src/changes/changesets/changeset.rules';
 import { applyChangeset } from '../../../apps/server/src/changes/changesets/commands/apply-changeset.command';
 import { hashChangeRequest } from '../../../apps/server/src/changes/changesets/publication.rules';
 import { configs } from '../../../apps/server/src/content/configs/tables/configs.table';

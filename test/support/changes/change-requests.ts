@@ -1,6 +1,5 @@
 import type { Response, Test } from 'supertest';
-import { Changesets } from './changesets';
-import type { ChangesetItemBody } from './changesets';
+import { type ChangesetItemBody, Changesets } from './changesets';
 import type { Session, TestProject, World } from '../node/world';
 
 /** A client for the change request API of one node. */

@@ -2,8 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isRoot } from '../postgres/postgres-directory';
-import { machineLimit, withoutTools } from '../runner/skip-reasons';
-import type { SkipReason } from '../runner/skip-reasons';
+import { machineLimit, type SkipReason, withoutTools } from '../runner/skip-reasons';
 import { childrenOf, Supervisor } from './supervision';
 
 /** OpenShift assigns IDs like this one, which no image lists. */

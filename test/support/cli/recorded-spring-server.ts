@@ -4,8 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { jsonText, parseStored } from '@config-guardian/values';
-import type { JsonObject } from '@config-guardian/values';
+import { type JsonObject, jsonText, parseStored } from '@config-guardian/values';
 
 const folder = join(__dirname, '..', '..', 'interop', 'spring-repositories');
 

@@ -1,12 +1,10 @@
-import type { ChildProcess } from 'node:child_process';
-import { spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandLine } from './command-line';
 import { eventually } from '../common/eventually';
-import { machineLimit } from '../runner/skip-reasons';
-import type { SkipReason } from '../runner/skip-reasons';
+import { machineLimit, type SkipReason } from '../runner/skip-reasons';
 
 /** The shell command that starts the test service. */
 export const server = `'${process.execPath}' '${join(__dirname, 'supervised-server.cjs')}'`;

@@ -1,6 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { createServer } from 'node:net';
-import type { Server } from 'node:net';
+import { createServer, type Server } from 'node:net';
 
 // A node that restarts must find its port still free. The ports therefore lie below the ephemeral range, and each comes
 // from a block that no other test process uses. A process claims a block by listening on its first port until it exits.

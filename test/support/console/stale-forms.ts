@@ -2,8 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import type { Session, TestProject, World } from '../node/world';
 import { longStages } from '../safety/rollouts';
 import { unique } from '../node/remote-world';
-import type { ConsoleUser } from './console-page';
-import { field } from './console-page';
+import { type ConsoleUser, field } from './console-page';
 
 /** A project with the config `app`, whose version 2 is `{ port: 2, host }`, and a colleague who works on it. */
 export class Scene {

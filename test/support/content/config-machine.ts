@@ -7,8 +7,7 @@ import { createConfig } from '../../../apps/server/src/content/configs/commands/
 import { configsFeature } from '../../../apps/server/src/content/configs/configs.feature';
 import type { CommandDefinition, CommandResult } from '../../../apps/server/src/storage/consensus/command';
 import type { Feature } from '../../../apps/server/src/storage/consensus/command.registry';
-import type { Executed } from '../../../apps/server/src/storage/consensus/consensus.service';
-import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
+import { ConsensusService, type Executed } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { createProject } from '../../../apps/server/src/access/projects/commands/create-project.command';
 import { environmentsFeature } from '../../../apps/server/src/changes/environments/environments.feature';
 import { projectsFeature } from '../../../apps/server/src/access/projects/projects.feature';
@@ -22,8 +21,7 @@ import { secretsFeature } from '../../../apps/server/src/content/secrets/secrets
 import { createFirstAdmin } from '../../../apps/server/src/access/users/commands/create-first-admin.command';
 import { createUser } from '../../../apps/server/src/access/users/commands/create-user.command';
 import { usersFeature } from '../../../apps/server/src/access/users/users.feature';
-import type { MachineWithLog } from '../storage/state-machine';
-import { aMachine } from '../storage/state-machine';
+import { aMachine, type MachineWithLog } from '../storage/state-machine';
 
 export const root = { actor: 'root' };
 export const noPrecondition = { expectedVersion: null, ifMatch: null };

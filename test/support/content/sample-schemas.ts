@@ -2,10 +2,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseStored } from '@config-guardian/values';
 import { SchemaValidator } from '../../../apps/server/src/content/schemas/validation/schema-validator';
-import type { ValidationError } from '../../../apps/server/src/content/schemas/validation/validation.types';
-import { drafts } from '../../../apps/server/src/content/schemas/validation/validation.types';
-import type { SampleSchema } from './every-keyword';
-import { everyKeyword } from './every-keyword';
+import { drafts, type ValidationError } from '../../../apps/server/src/content/schemas/validation/validation.types';
+import { everyKeyword, type SampleSchema } from './every-keyword';
 
 const store = join(__dirname, '..', '..', 'schemastore');
 

@@ -2,11 +2,12 @@ import { createProject } from '../../../apps/server/src/access/projects/commands
 import { grantRole } from '../../../apps/server/src/access/roles/commands/grant-role.command';
 import { createUser } from '../../../apps/server/src/access/users/commands/create-user.command';
 import { changeRequestsFeature } from '../../../apps/server/src/changes/change-requests/change-requests.feature';
-import { setProtectionV2 } from '../../../apps/server/src/changes/change-requests/commands/set-protection.command';
-import type { SetProtectionV2 } from '../../../apps/server/src/changes/change-requests/commands/set-protection.command';
+import {
+  setProtectionV2,
+  type SetProtectionV2,
+} from '../../../apps/server/src/changes/change-requests/commands/set-protection.command';
 import type { ApplyChangeset } from '../../../apps/server/src/changes/changesets/changeset-payload';
-import { lastVersionOf } from '../../../apps/server/src/changes/changesets/changeset.rules';
-import type { ChangesetItem } from '../../../apps/server/src/changes/changesets/changeset.rules';
+import { type ChangesetItem, lastVersionOf } from '../../../apps/server/src/changes/changesets/changeset.rules';
 import { retentionFeature } from '../../../apps/server/src/changes/retention/retention.feature';
 import { newestClusterVersion } from '../../../apps/server/src/common/release';
 import { createConfig } from '../../../apps/server/src/content/configs/commands/create-config.command';
@@ -17,8 +18,7 @@ import { secretNamesIn } from '../../../apps/server/src/content/secret-values/se
 import type { SecretValues } from '../../../apps/server/src/content/secret-values/secret-values';
 import { secretOf, serializeSecretVersions } from '../../../apps/server/src/content/secret-values/secret.rules';
 import { putSecret } from '../../../apps/server/src/content/secrets/commands/put-secret.command';
-import { linkConfig } from '../../../apps/server/src/content/shares/commands/link-config.command';
-import type { LinkConfig } from '../../../apps/server/src/content/shares/commands/link-config.command';
+import { linkConfig, type LinkConfig } from '../../../apps/server/src/content/shares/commands/link-config.command';
 import { shareConfig } from '../../../apps/server/src/content/shares/commands/share-config.command';
 import { sharesFeature } from '../../../apps/server/src/content/shares/shares.feature';
 import { rolloutsFeature } from '../../../apps/server/src/safety/rollouts/rollouts.feature';

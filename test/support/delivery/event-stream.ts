@@ -1,5 +1,4 @@
-import { request } from 'node:http';
-import type { ClientRequest, IncomingMessage } from 'node:http';
+import { type ClientRequest, type IncomingMessage, request } from 'node:http';
 
 export interface StreamEvent {
   readonly id: string;

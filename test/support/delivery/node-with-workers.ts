@@ -3,8 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { FastPathFixture } from './fast-read-cases';
 import { NodeProcess } from '../node/node-process';
 import { temporaryDirectory } from '../postgres/postgres-directory';
-import type { TestProject } from '../node/remote-world';
-import { adminEmail, adminPassword, logIn, RemoteWorld } from '../node/remote-world';
+import { adminEmail, adminPassword, logIn, RemoteWorld, type TestProject } from '../node/remote-world';
 
 /** Longer than the 500 ms interval at which workers report their counters. */
 const reportDelayMs = 700;

@@ -1,8 +1,7 @@
 import { acceptingRisks } from '../http/accepted-risks';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { Watchers } from '../../../apps/server/src/delivery/read/watch/watchers';
-import type { StreamOptions } from './event-stream';
-import { EventStream } from './event-stream';
+import { EventStream, type StreamOptions } from './event-stream';
 import type { TestProject, TestSchema, World } from '../node/world';
 
 type WriteResult = Readonly<{ version: number; modIndex: number }>;

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { Browser, Locator, Page } from 'playwright-core';
-import { chromium } from 'playwright-core';
+import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
 import { waitTimeoutMs } from '../common/eventually';
 import type { SkipReason } from '../runner/skip-reasons';
 

@@ -5,8 +5,7 @@ import { eventually } from '../common/eventually';
 import type { RolloutHolder } from '../safety/rollout-holder';
 import { longStages, Rollouts } from '../safety/rollouts';
 import { allOperations, fillPath } from '../http/operations';
-import { unique } from '../node/remote-world';
-import type { RemoteWorld, Session, TestProject } from '../node/remote-world';
+import { type RemoteWorld, type Session, type TestProject, unique } from '../node/remote-world';
 
 type Placeholder = keyof typeof placeholders;
 

@@ -2,8 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSessionSteps } from './documented-session';
 import { freePort } from '../common/free-port';
-import type { GuideReader } from './guide-reader';
-import { readGuide, shellStep } from './guide-reader';
+import { type GuideReader, readGuide, shellStep } from './guide-reader';
 
 /** Runs the commands of an example's README on its own files, with free ports, and expects the documented output. */
 export async function expectExampleToWork(reader: GuideReader, directory: string, name: string): Promise<void> {

@@ -1,8 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DocumentedStep } from './documented-session';
-import { documentedUrl, normalizeOutputs, runSession, parseSessionSteps, withOutputs } from './documented-session';
+import {
+  type DocumentedStep,
+  documentedUrl,
+  normalizeOutputs,
+  parseSessionSteps,
+  runSession,
+  withOutputs,
+} from './documented-session';
 
 const root = join(__dirname, '..', '..', '..');
 

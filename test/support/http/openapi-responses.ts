@@ -1,5 +1,4 @@
-import Ajv from 'ajv';
-import type { ValidateFunction } from 'ajv';
+import Ajv, { type ValidateFunction } from 'ajv';
 import addFormats from 'ajv-formats';
 import { openApiDocument } from './openapi-document';
 

@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { ContentShape, Dimensions } from './large-contents';
-import { strictSchema } from './large-contents';
+import { type ContentShape, type Dimensions, strictSchema } from './large-contents';
 import type { RawClient } from './raw-client';
 
 export const longSecret = 's'.repeat(64 * 1024);

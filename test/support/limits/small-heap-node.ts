@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { NodeProcess } from '../node/node-process';
 import { temporaryDirectory } from '../postgres/postgres-directory';
 import { adminPassword } from '../node/remote-world';
-import type { RawResponse } from './raw-client';
-import { RawClient } from './raw-client';
+import { RawClient, type RawResponse } from './raw-client';
 
 export const mebibyte = 1024 ** 2;
 /** The default of MAX_RESPONSE_BYTES. */

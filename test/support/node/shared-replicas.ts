@@ -2,8 +2,7 @@ import { join } from 'node:path';
 import { ApiClient } from '../http/api-client';
 import { setDatabaseClock } from '../postgres/database-clock';
 import { NodeProcess } from './node-process';
-import { createTestDatabase } from '../postgres/postgres';
-import type { TestDatabase } from '../postgres/postgres';
+import { createTestDatabase, type TestDatabase } from '../postgres/postgres';
 import { queryOnce, temporaryDirectory } from '../postgres/postgres-directory';
 import { adminEmail, adminPassword } from './remote-world';
 

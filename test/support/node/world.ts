@@ -12,8 +12,7 @@ import { secretsKeys } from '../content/secret-services';
 import { migratedTemplate } from '../postgres/migrated-template';
 import { createTestDatabase } from '../postgres/postgres';
 import { fastDirectory } from '../postgres/postgres-directory';
-import type { Session } from './remote-world';
-import { adminEmail, adminPassword, logIn, RemoteWorld } from './remote-world';
+import { adminEmail, adminPassword, logIn, RemoteWorld, type Session } from './remote-world';
 
 export type { Method, Session, TestProject, TestSchema } from './remote-world';
 export { adminEmail, adminPassword, portSchema, unique } from './remote-world';

@@ -3,8 +3,10 @@ import { join } from 'node:path';
 import { runInitdb } from '../../../apps/server/src/storage/database/embedded-postgres/postgres-cluster';
 import { Postmaster } from '../../../apps/server/src/storage/database/embedded-postgres/postmaster';
 import { postgresProcessesOf } from '../../../apps/server/src/storage/database/embedded-postgres/running-process';
-import { chownRecursively } from '../../../apps/server/src/storage/database/embedded-postgres/server-account';
-import type { RunnableServer } from '../../../apps/server/src/storage/database/embedded-postgres/server-account';
+import {
+  chownRecursively,
+  type RunnableServer,
+} from '../../../apps/server/src/storage/database/embedded-postgres/server-account';
 import { ServerLog } from '../../../apps/server/src/storage/database/embedded-postgres/server-log';
 import { Client } from 'pg';
 import { eventually, waitTimeoutMs } from '../common/eventually';

@@ -1,7 +1,9 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { startEmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import type { EmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
+import {
+  type EmbeddedPostgres,
+  startEmbeddedPostgres,
+} from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 import { serverUrlVariable } from './postgres';
 import { fastDirectory, removeAbandoned } from './postgres-directory';
 

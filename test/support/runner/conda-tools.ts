@@ -1,6 +1,5 @@
 import { delimiter } from 'node:path';
-import type { SkipReason } from './skip-reasons';
-import { withoutTools } from './skip-reasons';
+import { type SkipReason, withoutTools } from './skip-reasons';
 
 /**
  * Puts the tools that `.ci/install PART` gets from conda-forge first on the PATH, and returns a skip reason if any is

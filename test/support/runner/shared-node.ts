@@ -1,6 +1,5 @@
 import { runGroup } from './run-group';
-import type { World } from '../node/world';
-import { aWorld } from '../node/world';
+import { aWorld, type World } from '../node/world';
 
 let settings: Readonly<Record<string, string>> = {};
 let worldPromise: Promise<World> | undefined;

@@ -4,18 +4,24 @@ import type { ListedInstance } from '../../../apps/server/src/safety/instances/c
 import type { HeldCandidate } from '../../../apps/server/src/safety/instances/loads.rules';
 import type { AppWork } from '../../../apps/server/src/safety/turns/rule/gate.rules';
 import {
+  type Ask,
+  type ChangeOrigin,
   classifyChanges,
   decide,
+  type Decision,
   findChanges,
   needsDrain,
 } from '../../../apps/server/src/safety/turns/rule/grant.rules';
-import type { Ask, ChangeOrigin, Decision } from '../../../apps/server/src/safety/turns/rule/grant.rules';
 import { HolderWatch } from '../../../apps/server/src/safety/turns/rule/holder-watch';
 import { describeRestarts } from '../../../apps/server/src/safety/turns/rule/progress.rules';
-import { recordGoodbye, recordResult } from '../../../apps/server/src/safety/turns/rule/result.rules';
-import type { Result } from '../../../apps/server/src/safety/turns/rule/result.rules';
-import { noTurns, withoutReleased } from '../../../apps/server/src/safety/turns/rule/turn.rules';
-import type { AppTurns, Change, CurrentValues } from '../../../apps/server/src/safety/turns/rule/turn.rules';
+import { recordGoodbye, recordResult, type Result } from '../../../apps/server/src/safety/turns/rule/result.rules';
+import {
+  type AppTurns,
+  type Change,
+  type CurrentValues,
+  noTurns,
+  withoutReleased,
+} from '../../../apps/server/src/safety/turns/rule/turn.rules';
 
 export interface AskOptions extends Partial<Ask> {
   readonly keys?: readonly string[];

@@ -4,10 +4,8 @@ import { ProcessRegistry } from '../../../apps/server/src/safety/instances/proce
 import { eventually } from '../common/eventually';
 import { freezeLogClock, inSeconds, skipSeconds } from '../common/frozen-clock';
 import type { RemoteWorld } from '../node/remote-world';
-import { aWorld } from '../node/world';
-import type { World } from '../node/world';
-import { HealthReporter } from './health-reporter';
-import type { ReporterOptions } from './health-reporter';
+import { aWorld, type World } from '../node/world';
+import { HealthReporter, type ReporterOptions } from './health-reporter';
 import { WatchFixture } from '../delivery/watch-fixture';
 
 type Work = 'good' | 'bad';

@@ -1,8 +1,7 @@
 import type { Response, Test } from 'supertest';
 import { eventually } from '../common/eventually';
 import type { RemoteWorld, Session, TestProject } from '../node/remote-world';
-import { RolloutHolder } from './rollout-holder';
-import type { HolderOptions } from './rollout-holder';
+import { type HolderOptions, RolloutHolder } from './rollout-holder';
 
 type Caller = Pick<Session, 'accessToken'>;
 

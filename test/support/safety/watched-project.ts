@@ -3,16 +3,16 @@ import type {
   FailedRestart,
   WatchedProcess,
 } from '../../../apps/server/src/safety/change-health/rule/evidence.rules';
-import { healthOf } from '../../../apps/server/src/safety/change-health/rule/health.rules';
-import type { ChangeHealth } from '../../../apps/server/src/safety/change-health/rule/health.rules';
+import { type ChangeHealth, healthOf } from '../../../apps/server/src/safety/change-health/rule/health.rules';
 import { NotedChanges } from '../../../apps/server/src/safety/change-health/rule/noted-changes';
-import { stepWindow } from '../../../apps/server/src/safety/change-health/rule/window-step.rules';
-import type { WindowLedger } from '../../../apps/server/src/safety/change-health/rule/window-step.rules';
-import { counterPeriods, reportMs, watchMs } from '../../../apps/server/src/safety/change-health/rule/window.rules';
-import type {
-  HealthWindow,
-  NotedChange,
-  Transition,
+import { stepWindow, type WindowLedger } from '../../../apps/server/src/safety/change-health/rule/window-step.rules';
+import {
+  counterPeriods,
+  type HealthWindow,
+  type NotedChange,
+  reportMs,
+  type Transition,
+  watchMs,
 } from '../../../apps/server/src/safety/change-health/rule/window.rules';
 import type { Count, Counters } from '../../../apps/server/src/safety/instances/counters.rules';
 

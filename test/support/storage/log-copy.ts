@@ -1,7 +1,6 @@
 import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CommittedEntry } from '@config-guardian/raft-node';
-import { openRaftLog, startIndexOf } from '@config-guardian/raft-node';
+import { type CommittedEntry, openRaftLog, startIndexOf } from '@config-guardian/raft-node';
 import { StateMachine } from '../../../apps/server/src/storage/consensus/state-machine';
 import { createRegistry } from '../node/every-feature';
 import { fastDirectory } from '../postgres/postgres-directory';

@@ -4,13 +4,10 @@ import { Persister } from '../../../apps/server/src/storage/consensus/persister/
 import type { PersisterOptions } from '../../../apps/server/src/storage/consensus/persister/options';
 import { restoreState } from '../../../apps/server/src/storage/consensus/restore-state';
 import type { StateMachine } from '../../../apps/server/src/storage/consensus/state-machine';
-import { createDataSource } from '../../../apps/server/src/storage/database/data-source';
-import type { DatabaseOptions } from '../../../apps/server/src/storage/database/data-source';
+import { createDataSource, type DatabaseOptions } from '../../../apps/server/src/storage/database/data-source';
 import { runMigrations } from '../../../apps/server/src/storage/database/run-migrations';
-import { createTestDatabase, ensureTemplate } from '../postgres/postgres';
-import type { TestDatabase } from '../postgres/postgres';
-import { allEntities, aRowRegistry, changeEntry } from './state-rows';
-import type { RowChanges } from './state-rows';
+import { createTestDatabase, ensureTemplate, type TestDatabase } from '../postgres/postgres';
+import { allEntities, aRowRegistry, changeEntry, type RowChanges } from './state-rows';
 
 export const identity = { clusterId: 'cluster', nodeId: 'node-1', incarnation: 'first' };
 

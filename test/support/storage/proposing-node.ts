@@ -1,16 +1,13 @@
-import type { CommittedEntry } from '@config-guardian/raft-node';
-import { LogError } from '@config-guardian/raft-node';
+import { type CommittedEntry, LogError } from '@config-guardian/raft-node';
 import { Deadline } from '../../../apps/server/src/common/deadline';
 import type { RequestContext } from '../../../apps/server/src/common/http/request-context';
 import type { CommandDefinition } from '../../../apps/server/src/storage/consensus/command';
 import type { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
-import type { Executed } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { LogClock } from '../../../apps/server/src/storage/consensus/log/log-clock';
-import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
+import { ConsensusService, type Executed } from '../../../apps/server/src/storage/consensus/consensus.service';
 import type { Outcome } from '../../../apps/server/src/storage/consensus/outcome-window';
 import type { RowChange } from '../../../apps/server/src/storage/consensus/state/transaction';
-import type { AppliedEntry } from '../../../apps/server/src/storage/consensus/state-machine';
-import { StateMachine } from '../../../apps/server/src/storage/consensus/state-machine';
+import { type AppliedEntry, StateMachine } from '../../../apps/server/src/storage/consensus/state-machine';
 import { createRegistry } from '../node/every-feature';
 
 /** A command to propose. */

@@ -1,12 +1,9 @@
 import type { CommandDefinition, CommandResult } from '../../../apps/server/src/storage/consensus/command';
-import type { Feature } from '../../../apps/server/src/storage/consensus/command.registry';
-import { CommandRegistry } from '../../../apps/server/src/storage/consensus/command.registry';
+import { CommandRegistry, type Feature } from '../../../apps/server/src/storage/consensus/command.registry';
 import { DomainEvents } from '../../../apps/server/src/storage/consensus/domain-events';
-import type { Envelope } from '../../../apps/server/src/storage/consensus/envelope';
-import { encodeEnvelope } from '../../../apps/server/src/storage/consensus/envelope';
+import { encodeEnvelope, type Envelope } from '../../../apps/server/src/storage/consensus/envelope';
 import type { Outcome } from '../../../apps/server/src/storage/consensus/outcome-window';
-import type { AppliedEntry } from '../../../apps/server/src/storage/consensus/state-machine';
-import { StateMachine } from '../../../apps/server/src/storage/consensus/state-machine';
+import { type AppliedEntry, StateMachine } from '../../../apps/server/src/storage/consensus/state-machine';
 import type { CommittedEntry } from '../../../libs/raft-node/src';
 
 interface RunOptions {

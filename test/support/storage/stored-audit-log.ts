@@ -1,6 +1,10 @@
 import type { DataSource } from 'typeorm';
-import type { AuditHead, UnchainedAuditRecord } from '../../../apps/server/src/storage/consensus/hashes/audit-chain';
-import { chainAuditRecord, firstAuditHead } from '../../../apps/server/src/storage/consensus/hashes/audit-chain';
+import {
+  type AuditHead,
+  chainAuditRecord,
+  firstAuditHead,
+  type UnchainedAuditRecord,
+} from '../../../apps/server/src/storage/consensus/hashes/audit-chain';
 import { AuditRecordEntity } from '../../../apps/server/src/storage/consensus/tables/audit-record.entity';
 import type { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { History } from '../../../apps/server/src/storage/consensus/history';

@@ -1,13 +1,11 @@
-import type { Command } from 'commander';
-import { Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { defineCommand } from '../terminal/define-command';
 import { abortCommand } from '../terminal/command-error';
 import { exitLike } from '../processes/run-to-exit';
 import { runAgent } from './agent';
 import { checkAgent } from './http/check-agent';
 import { runJob } from './run-job';
-import type { AgentOption } from './settings/agent-options';
-import { agentOptions, fileOption } from './settings/agent-options';
+import { type AgentOption, agentOptions, fileOption } from './settings/agent-options';
 import type { Flags } from './settings/merge-options';
 import { parseSettings, resolveCheckAddress } from './settings/parse-settings';
 import { writeOnce } from './write-once';

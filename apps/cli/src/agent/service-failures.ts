@@ -7,8 +7,7 @@
 // - A change is untried while the service waits for its turn to restart with it. It is no suspect until then.
 // - The window is the time in which the cluster watches the app after a change. It lists changes that the agent missed.
 import type { ConfigChange } from '@config-guardian/client';
-import type { FailureKind, Runtime, ServiceClient } from '../../../../libs/client/src/connect';
-import { ReadKeys } from '../../../../libs/client/src/connect';
+import { type FailureKind, ReadKeys, type Runtime, type ServiceClient } from '../../../../libs/client/src/connect';
 import type { RunningValues } from './turns/running-values';
 
 type Client = Pick<ServiceClient, 'values' | 'windows'>;

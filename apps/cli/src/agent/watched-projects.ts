@@ -1,5 +1,4 @@
-import { ConfigError } from '@config-guardian/client';
-import type { ConnectOptions, LiveConfigs, Status } from '@config-guardian/client';
+import { ConfigError, type ConnectOptions, type LiveConfigs, type Status } from '@config-guardian/client';
 import { resourceKey, type SpringRequest } from '@config-guardian/protocols';
 import { createHash } from 'node:crypto';
 import { copyFile, readFile, stat } from 'node:fs/promises';

@@ -1,8 +1,7 @@
 import type { ApiSchemas } from './api-schemas';
 import type { Credentials } from './api';
 import { ApiError, parseResponse } from './api-error';
-import type { ApiResponse, Server } from './send-request';
-import { sendRequest } from './send-request';
+import { type ApiResponse, sendRequest, type Server } from './send-request';
 import { abortCommand } from '../terminal/command-error';
 import type { Session, SessionStore } from './session-store';
 

@@ -9,8 +9,14 @@ import type { Progress } from '../terminal/progress';
 import { withWriteInFlight } from '../terminal/signals';
 import { readEvents } from './event-stream';
 import { ApiError, hasIndexHeader, parseResponse } from './api-error';
-import type { ApiResponse, ApiRequest, Server } from './send-request';
-import { openRequest, sendRequest, ConnectionError } from './send-request';
+import {
+  type ApiRequest,
+  type ApiResponse,
+  ConnectionError,
+  openRequest,
+  sendRequest,
+  type Server,
+} from './send-request';
 
 /** How a command authenticates: with `CG_TOKEN` or with a stored session. */
 export interface Credentials {

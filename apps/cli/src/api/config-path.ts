@@ -1,5 +1,12 @@
-import { isJsonArray, isJsonObject, pointerOf, setOwnField, tokensOf, valueAt } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import {
+  isJsonArray,
+  isJsonObject,
+  type JsonValue,
+  pointerOf,
+  setOwnField,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
 import { abortCommand } from '../terminal/command-error';
 
 /** A config (`checkout`) or a value inside it (`checkout#/port`). */

@@ -1,6 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import type { StreamBlock } from '../../../../libs/client/src/http/event-parser';
-import { EventParser } from '../../../../libs/client/src/http/event-parser';
+import { EventParser, type StreamBlock } from '../../../../libs/client/src/http/event-parser';
 
 /** Nodes send a heartbeat every 10 seconds. */
 const idleTimeoutMs = 30_000;

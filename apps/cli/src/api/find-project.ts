@@ -1,6 +1,5 @@
 import type { ApiSchemas } from './api-schemas';
-import type { Api } from './api';
-import { isId } from './api';
+import { type Api, isId } from './api';
 import { ApiError } from './api-error';
 import { abortCommand } from '../terminal/command-error';
 

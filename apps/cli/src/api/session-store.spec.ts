@@ -1,8 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Session } from './session-store';
-import { SessionStore } from './session-store';
+import { type Session, SessionStore } from './session-store';
 
 const session: Session = {
   url: 'http://127.0.0.1:8080',

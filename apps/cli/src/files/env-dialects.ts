@@ -1,5 +1,4 @@
-import { isJsonObject } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonObject, type JsonValue } from '@config-guardian/values';
 import { quotePortably, toEnvVariables } from './env-variables';
 import { FormatError } from './file-format';
 

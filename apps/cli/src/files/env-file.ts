@@ -1,15 +1,21 @@
 import type { JsonValue } from '@config-guardian/values';
 import {
+  type EnvEntry,
   expandReferences,
   findEnvWarnings,
   parseEnv,
   readEnv,
   UndecidedReferenceError,
 } from '@config-guardian/values/formats';
-import type { EnvEntry } from '@config-guardian/values/formats';
 import { quoteValue, toVariables, writeEnv } from './env-variables';
-import type { FileFormat } from './file-format';
-import { indexLineStarts, FormatError, cannotEditInPlaceMessage, parsesTo, withFormatErrors } from './file-format';
+import {
+  cannotEditInPlaceMessage,
+  type FileFormat,
+  FormatError,
+  indexLineStarts,
+  parsesTo,
+  withFormatErrors,
+} from './file-format';
 
 /**
  * Reads and writes .env files compatibly with dotenv, Node and shells. Only flat objects can be represented. `expand`

@@ -2,13 +2,14 @@
 import {
   getOwnField,
   isJsonObject,
+  type JsonObject,
   jsonText,
+  type JsonValue,
   referencedSecretName,
   scalarToString,
   setOwnField,
   templateText,
 } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { FormatError } from './file-format';
 
 export const writeEnv = (value: JsonValue): string =>

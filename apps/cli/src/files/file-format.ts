@@ -1,8 +1,6 @@
-import { FileFormatError, isSameJsonValue } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { FileFormatError, isSameJsonValue, type JsonValue } from '@config-guardian/values';
 import type { FileWarning } from '@config-guardian/values/formats';
-import type { Lines } from '../terminal/terminal-text';
-import { toLines } from '../terminal/terminal-text';
+import { type Lines, toLines } from '../terminal/terminal-text';
 
 /** Returns the line of the value at a JSON Pointer, or of its nearest existing parent. */
 export type LineFinder = (tokens: readonly string[]) => number;

@@ -1,14 +1,16 @@
-import { formatOfFileName, templateText } from '@config-guardian/values';
-import type { FormatName, JsonValue } from '@config-guardian/values';
-import { decodeProperties, decodeText, isLatin1, rejectCarriageReturns } from '@config-guardian/values/formats';
-import type { FileWarning } from '@config-guardian/values/formats';
+import { type FormatName, formatOfFileName, type JsonValue, templateText } from '@config-guardian/values';
+import {
+  decodeProperties,
+  decodeText,
+  type FileWarning,
+  isLatin1,
+  rejectCarriageReturns,
+} from '@config-guardian/values/formats';
 import { plainScalarSource, secondDocumentMessage, unsupportedTagMessage } from '@config-guardian/values/yaml';
 import { toLines } from '../terminal/terminal-text';
 import { envFile, envFileWith } from './env-file';
-import type { FileFormat, LineFinder } from './file-format';
-import { FormatError, lineAt, withFormatErrors } from './file-format';
-import type { FileText } from './file-text';
-import { decodeFile, encodeEdit } from './file-text';
+import { type FileFormat, FormatError, lineAt, type LineFinder, withFormatErrors } from './file-format';
+import { decodeFile, encodeEdit, type FileText } from './file-text';
 import { requireConfigSize } from './input-file';
 import { jsonFile } from './json-file';
 import { propertiesFile } from './properties-file';

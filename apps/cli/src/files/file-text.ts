@@ -1,6 +1,5 @@
 import { lineEdits, splitLines } from '@config-guardian/values';
-import { decodeDocument } from '@config-guardian/values/formats';
-import type { DecodedText } from '@config-guardian/values/formats';
+import { decodeDocument, type DecodedText } from '@config-guardian/values/formats';
 import { withFormatErrors } from './file-format';
 
 /** A file's text with its encoding, byte-order mark and line endings, so that it can be written back the same way. */

@@ -1,9 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { jsonText, maxFileContentBytes, tooLargeMessage } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { jsonText, type JsonValue, maxFileContentBytes, tooLargeMessage } from '@config-guardian/values';
 import { abortCommand } from '../terminal/command-error';
-import type { InputLimit } from '../terminal/input-limit';
-import { inputLimits, readStandardInput } from '../terminal/input-limit';
+import { type InputLimit, inputLimits, readStandardInput } from '../terminal/input-limit';
 import { FormatError } from './file-format';
 import { systemErrorReason } from './system-error';
 

@@ -1,5 +1,4 @@
-import type { Node } from 'jsonc-parser';
-import { createScanner } from 'jsonc-parser';
+import { createScanner, type Node } from 'jsonc-parser';
 
 /*
  * Edits JSON so that every comment stays on its line. jsonc-parser's `modify` does not: it deletes the comment before

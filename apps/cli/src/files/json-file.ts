@@ -1,20 +1,26 @@
-import type { Node } from 'jsonc-parser';
-import { createScanner, findNodeAtLocation, parseTree } from 'jsonc-parser';
+import { createScanner, findNodeAtLocation, type Node, parseTree } from 'jsonc-parser';
 import {
   diffJson,
   indentJson,
   jsonText,
+  type JsonValue,
   MalformedJson,
   maxFileDepth,
   parseJson,
+  type PatchOperation,
   tokensOf,
   tooDeepMessage,
   UnrepresentableJson,
 } from '@config-guardian/values';
-import type { JsonValue, PatchOperation } from '@config-guardian/values';
-import type { FileFormat } from './file-format';
 import { insertChildren, removeChild } from './json-edits';
-import { indexLineStarts, lineAt, FormatError, cannotEditInPlaceMessage, parsesTo } from './file-format';
+import {
+  cannotEditInPlaceMessage,
+  type FileFormat,
+  FormatError,
+  indexLineStarts,
+  lineAt,
+  parsesTo,
+} from './file-format';
 
 /** JSON, with comments and trailing commas. */
 export const jsonFile: FileFormat = {

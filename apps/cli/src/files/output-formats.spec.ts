@@ -1,5 +1,4 @@
-import type { OutputFormat } from './output-formats';
-import { outputFormats, parseOutputPath } from './output-formats';
+import { type OutputFormat, outputFormats, parseOutputPath } from './output-formats';
 
 function write(format: OutputFormat, value: unknown): readonly string[] {
   const warnings: string[] = [];

@@ -1,8 +1,7 @@
 import { formatOfFileName, indentJson, parseStored } from '@config-guardian/values';
 import { findOversizedIntegers, writeToml } from '@config-guardian/values/formats';
 import { yamlText } from '@config-guardian/values/yaml';
-import type { EnvDialect } from './env-dialects';
-import { envText } from './env-dialects';
+import { type EnvDialect, envText } from './env-dialects';
 import { FormatError, withFormatErrors } from './file-format';
 import { propertiesText, springPropertiesText } from './properties-text';
 

@@ -2,14 +2,13 @@ import {
   appendToken,
   getOwnField,
   isJsonObject,
+  type JsonValue,
   referencedSecretName,
-  templateText,
   scalarToString,
+  templateText,
 } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
 import { parseProperties, readProperties } from '@config-guardian/values/formats';
-import type { FileFormat } from './file-format';
-import { cannotEditInPlaceMessage, FormatError, parsesTo, withFormatErrors } from './file-format';
+import { cannotEditInPlaceMessage, type FileFormat, FormatError, parsesTo, withFormatErrors } from './file-format';
 import { propertiesText } from './properties-text';
 
 /** Java properties with their names as written. Only flat objects can be represented, and all values read as strings. */

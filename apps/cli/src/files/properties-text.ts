@@ -1,5 +1,4 @@
-import { isJsonArray, isJsonObject, jsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, jsonText, type JsonValue } from '@config-guardian/values';
 import { FormatError } from './file-format';
 
 /** The value is a scalar, an empty list or an empty object. */

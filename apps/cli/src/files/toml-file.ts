@@ -1,8 +1,6 @@
-import { isJsonObject } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonObject, type JsonValue } from '@config-guardian/values';
 import { editToml, indexTomlLines, readToml, writeToml } from '@config-guardian/values/formats';
-import type { FileFormat } from './file-format';
-import { cannotEditInPlaceMessage, FormatError, parsesTo, withFormatErrors } from './file-format';
+import { cannotEditInPlaceMessage, type FileFormat, FormatError, parsesTo, withFormatErrors } from './file-format';
 
 export const tomlFile: FileFormat = {
   read(text) {

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
-import { isSameJsonValue } from '@config-guardian/values';
+import { isSameJsonValue, type JsonValue } from '@config-guardian/values';
 import { cases } from '../../../../test/support/runner/cases';
-import type { JsonValue } from '@config-guardian/values';
 import { yamlFile } from './yaml-file';
 
 type Fields = Record<string, JsonValue>;

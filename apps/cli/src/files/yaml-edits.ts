@@ -1,21 +1,37 @@
-import type { Document, Node, YAMLMap, YAMLSeq } from 'yaml';
-import { isAlias, isCollection, isMap, isNode, isSeq, parseDocument, visit } from 'yaml';
-import { alignItems, isJsonArray, isJsonObject, getOwnField, StructuralIds } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
-import type { Entry } from './yaml-entries';
-import { entriesOf, UnsupportedSyntaxError } from './yaml-entries';
-import type { Fragment } from './yaml-fragment';
-import { findFragment } from './yaml-fragment';
-import type { Style } from './yaml-rendering';
 import {
-  isScalarValue,
-  hasScalarSource,
+  type Document,
+  isAlias,
+  isCollection,
+  isMap,
+  isNode,
+  isSeq,
+  type Node,
+  parseDocument,
+  visit,
+  type YAMLMap,
+  type YAMLSeq,
+} from 'yaml';
+import {
+  alignItems,
+  getOwnField,
+  isJsonArray,
+  isJsonObject,
+  type JsonObject,
+  type JsonValue,
+  StructuralIds,
+} from '@config-guardian/values';
+import { entriesOf, type Entry, UnsupportedSyntaxError } from './yaml-entries';
+import { findFragment, type Fragment } from './yaml-fragment';
+import {
   detectStyle,
+  hasScalarSource,
+  isScalarValue,
   renderAfterIndicator,
+  renderDocument,
   renderFlow,
   renderKey,
   renderScalar,
-  renderDocument,
+  type Style,
 } from './yaml-rendering';
 
 /** The failsafe schema leaves all scalars as strings. */

@@ -1,5 +1,4 @@
-import type { Node, Pair, YAMLMap, YAMLSeq } from 'yaml';
-import { isAlias, isCollection, isMap, isScalar } from 'yaml';
+import { isAlias, isCollection, isMap, isScalar, type Node, type Pair, type YAMLMap, type YAMLSeq } from 'yaml';
 
 /** A mapping field or sequence item, with its offsets in the text. */
 export interface Entry {

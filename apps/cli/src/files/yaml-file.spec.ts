@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { cases } from '../../../../test/support/runner/cases';
-import { isSameJsonValue, jsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isSameJsonValue, jsonText, type JsonValue } from '@config-guardian/values';
 import { FormatError } from './file-format';
 import { yamlFile } from './yaml-file';
 

@@ -1,8 +1,7 @@
 import { isMap, isPair, isScalar, isSeq, parseDocument } from 'yaml';
 import { readYaml, YamlSyntaxError, yamlText } from '@config-guardian/values/yaml';
 import { isSameJsonValue } from '@config-guardian/values';
-import type { FileFormat } from './file-format';
-import { FormatError, cannotEditInPlaceMessage, parsesTo } from './file-format';
+import { cannotEditInPlaceMessage, type FileFormat, FormatError, parsesTo } from './file-format';
 import { editYaml } from './yaml-edits';
 import { indexYamlLines } from './yaml-lines';
 

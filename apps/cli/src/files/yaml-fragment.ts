@@ -1,5 +1,4 @@
-import type { JsonValue } from '@config-guardian/values';
-import { isJsonArray, isJsonObject, isSameJsonValue, getOwnField } from '@config-guardian/values';
+import { getOwnField, isJsonArray, isJsonObject, isSameJsonValue, type JsonValue } from '@config-guardian/values';
 
 /** A run of adjacent entries in a mapping or sequence, with their values before and after a change. */
 export interface Fragment {

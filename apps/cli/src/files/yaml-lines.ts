@@ -1,8 +1,6 @@
-import type { Event } from 'js-yaml';
-import { EVENT_ID, getScalarValue } from 'js-yaml';
+import { type Event, EVENT_ID, getScalarValue } from 'js-yaml';
 import { parseYamlEvents } from '@config-guardian/values/yaml';
-import type { LineFinder } from './file-format';
-import { indexLineStarts } from './file-format';
+import { indexLineStarts, type LineFinder } from './file-format';
 
 interface Location {
   /** The offset of a field's key, or else of the value. Negative for an empty value. */

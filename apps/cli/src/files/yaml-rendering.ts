@@ -1,7 +1,5 @@
-import type { Document, Scalar } from 'yaml';
-import { isScalar, parseDocument, visit } from 'yaml';
-import { isJsonArray, isJsonObject, jsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type Document, isScalar, parseDocument, type Scalar, visit } from 'yaml';
+import { isJsonArray, isJsonObject, jsonText, type JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 
 /** The formatting of new lines, detected from the existing file. */

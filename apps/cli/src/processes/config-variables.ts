@@ -1,5 +1,4 @@
-import { isJsonObject, setOwnField } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonObject, type JsonValue, setOwnField } from '@config-guardian/values';
 import { toEnvVariables } from '../files/env-variables';
 import { isServiceLink } from './service-links';
 import { isUnsafeVariable } from './unsafe-variables';

@@ -1,11 +1,9 @@
-import type { ChildProcess, StdioOptions } from 'node:child_process';
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn, type StdioOptions } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { isStopSignal, toShellExitCode } from '../terminal/signals';
-import type { ProcessEntry } from './process-table';
-import { hasVariable, listProcesses } from './process-table';
+import { hasVariable, listProcesses, type ProcessEntry } from './process-table';
 import { findShell } from './shell';
 import { findTopmostHandlers, withDescendants } from './signal-targets';
 import { StopSequence } from './stop-sequence';

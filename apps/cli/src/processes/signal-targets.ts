@@ -1,5 +1,4 @@
-import type { ProcessEntry } from './process-table';
-import { handlesSignal, isShell } from './process-table';
+import { handlesSignal, isShell, type ProcessEntry } from './process-table';
 
 export function withDescendants(
   table: readonly ProcessEntry[],

@@ -1,5 +1,4 @@
-import type { ProcessEntry } from './process-table';
-import { ignoresSignal } from './process-table';
+import { ignoresSignal, type ProcessEntry } from './process-table';
 import { findLaunchers, findStopHandlers, withDescendants } from './signal-targets';
 
 /**

@@ -1,5 +1,4 @@
-import { isJsonObject } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonObject, type JsonValue } from '@config-guardian/values';
 import { toVariableText } from '../files/env-variables';
 
 /** The treatment of unsafe variables. By default, they block a start and reject a change. */

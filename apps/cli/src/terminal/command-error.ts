@@ -1,5 +1,4 @@
-import type { Lines } from './terminal-text';
-import { toLines } from './terminal-text';
+import { type Lines, toLines } from './terminal-text';
 
 /**
  * The exit codes of all commands except `run`, which exits with its child's code. `differs` reports a difference, a

@@ -1,8 +1,7 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { dayMs, parseDuration } from '@config-guardian/values';
 import { version } from '../../package.json';
-import type { Examples } from './examples';
-import { withExamples } from './examples';
+import { type Examples, withExamples } from './examples';
 import { outputFormatNames } from './formats';
 
 /** Options that every command accepts, before or after its name. */

@@ -10,8 +10,7 @@ import {
 } from '@config-guardian/values';
 import { abortCommand } from './command-error';
 import { printMessage } from './terminal-text';
-import type { TimeZone } from './local-zone';
-import { localZone, namedZone, utc } from './local-zone';
+import { localZone, namedZone, type TimeZone, utc } from './local-zone';
 
 interface TimeFlagContext {
   /** The flag's name for messages, such as `--at`. */

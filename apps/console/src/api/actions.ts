@@ -1,6 +1,5 @@
-import type { UseMutationOptions, UseMutationResult } from '@tanstack/react-query';
 // oxlint-disable-next-line no-restricted-imports -- This is the wrapper that everything else uses.
-import { replaceEqualDeep, useMutation } from '@tanstack/react-query';
+import { replaceEqualDeep, useMutation, type UseMutationOptions, type UseMutationResult } from '@tanstack/react-query';
 import { useCallback, useId } from 'react';
 import { Subject } from './subject';
 

@@ -2,8 +2,7 @@ import { describeDistanceFromOnset, stageOfEnvironment } from '@config-guardian/
 import { queryOptions } from '@tanstack/react-query';
 import type { Activity, ActivityFilter } from './activity';
 import { polled } from './freshness';
-import type { ApiSchemas } from './client';
-import { api, dataOf } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 
 /** Whether the health of a change can still change. A restart starts another watch. */
 const isWatched = ({ health }: Activity): boolean =>

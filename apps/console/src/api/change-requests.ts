@@ -1,7 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
-import type { ApiSchemas } from './client';
 import { cheap, polled } from './freshness';
-import { api, dataOf } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 import { filteredPagedQuery, queryClient } from './queries';
 import { sendRollback } from './send-rollback';
 

@@ -1,6 +1,5 @@
-import type { ApiSchemas } from './client';
 import { expensive } from './freshness';
-import { api, dataOf } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 import { pagedQuery } from './queries';
 
 export type Compared = ApiSchemas['ComparedConfigDto'];

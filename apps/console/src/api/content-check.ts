@@ -1,7 +1,6 @@
 import { JsonText } from '../json/json-text';
 import { findSecretPointers, withSecretPlaceholders } from '../json/secret-references';
-import type { ApiSchemas } from './client';
-import { api, dataOf } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 
 export type ContentError = ApiSchemas['ContentErrorDto'];
 /** Validates JSON text on the node and returns the validation errors. */

@@ -1,6 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
-import type { ApiSchemas } from './client';
-import { api, dataOf } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 import { allPagesQuery } from './queries';
 import { retryWrite } from './retry-write';
 

@@ -1,7 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
-import type { ApiSchemas } from './client';
 import { expensive } from './freshness';
-import { api, requestJson, dataOf } from './client';
+import { api, type ApiSchemas, dataOf, requestJson } from './client';
 import { pagedQuery } from './queries';
 
 export type DeletionPreview = ApiSchemas['DeletionPreviewDto'];

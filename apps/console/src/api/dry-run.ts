@@ -2,8 +2,7 @@ import type { Warning } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import type { ChangeItem } from './change-requests';
 import { snapshot } from './freshness';
-import { api, dataOf } from './client';
-import type { ApiSchemas } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 import { sendRollback } from './send-rollback';
 
 type Changeset = Pick<ApiSchemas['CreateChangesetDto'], 'items' | 'reverts' | 'isRollback'>;

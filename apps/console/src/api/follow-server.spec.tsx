@@ -1,5 +1,4 @@
-import type { QueryObserverOptions } from '@tanstack/react-query';
-import { focusManager, QueryObserver } from '@tanstack/react-query';
+import { focusManager, QueryObserver, type QueryObserverOptions } from '@tanstack/react-query';
 import { runningActions } from './actions';
 import { requestJson } from './client';
 import { followServer, showsStaleData } from './follow-server';

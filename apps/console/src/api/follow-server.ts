@@ -1,5 +1,10 @@
-import type { InfiniteData, Query, QueryObserverOptions } from '@tanstack/react-query';
-import { notifyManager, QueryObserver } from '@tanstack/react-query';
+import {
+  type InfiniteData,
+  notifyManager,
+  type Query,
+  QueryObserver,
+  type QueryObserverOptions,
+} from '@tanstack/react-query';
 import { runningActions } from './actions';
 import { defaultCooldownMs, polled } from './freshness';
 import { takeIndexChange } from './log-index';

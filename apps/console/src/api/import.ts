@@ -1,6 +1,5 @@
 import type { operations } from './api-types';
-import type { ApiSchemas } from './client';
-import { api, dataOf } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 import { Problem } from './problem';
 import { retryWrite } from './retry-write';
 

@@ -1,7 +1,5 @@
-import { applyPatch, jsonText, parseStored } from '@config-guardian/values';
-import type { PatchStep } from '@config-guardian/values';
-import { editPatch, patchBetween, repeatPatch, schedulablePaths } from './json-patches';
-import type { PatchOperation } from './json-patches';
+import { applyPatch, jsonText, parseStored, type PatchStep } from '@config-guardian/values';
+import { editPatch, patchBetween, type PatchOperation, repeatPatch, schedulablePaths } from './json-patches';
 import { JsonText, writeJson } from '../json/json-text';
 
 const replace = (path: string, text: string): PatchOperation => ({ op: 'replace', path, value: new JsonText(text) });

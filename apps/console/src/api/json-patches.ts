@@ -7,13 +7,14 @@ import {
   isSameJsonValue,
   isSecretOrTemplate,
   jsonText,
+  type JsonValue,
+  type MaybeJson,
   mergesByLines,
   parseStored,
   pointerOf,
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
-import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import type { ApiSchemas } from './client';
 import { JsonText } from '../json/json-text';
 

@@ -1,7 +1,6 @@
 import { type InfiniteData, queryOptions } from '@tanstack/react-query';
-import type { ApiSchemas } from './client';
 import { expensive, polled } from './freshness';
-import { api, dataOf } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 import { fetchAllPages, filteredPagedQuery } from './queries';
 
 type OverviewPages = InfiniteData<{ readonly items: readonly ApiSchemas['ProjectOverviewDto'][] }>;

@@ -1,5 +1,4 @@
-import type { ApiSchemas } from './client';
-import { api, dataOf } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 import type { AcceptQuery, IdempotencyHeader } from './retry-write';
 
 export const promote = (

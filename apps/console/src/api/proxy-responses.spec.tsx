@@ -1,6 +1,5 @@
 import { api, dataOf } from './client';
-import type { User } from './login';
-import { login } from './login';
+import { login, type User } from './login';
 import { health, refreshHealth } from './node-health';
 
 afterEach(() => {

@@ -1,16 +1,16 @@
-import type { InfiniteData, QueryKey } from '@tanstack/react-query';
 import {
   hashKey,
+  type InfiniteData,
   infiniteQueryOptions,
   MutationCache,
-  queryOptions,
   QueryCache,
   QueryClient,
+  type QueryKey,
+  queryOptions,
 } from '@tanstack/react-query';
 import { backoffMs } from '@config-guardian/values';
 import type { paths } from './api-types';
-import type { ApiSchemas } from './client';
-import { api, dataOf } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 import { cheap, expensive, polled } from './freshness';
 import { isConflict, isGone, Problem } from './problem';
 

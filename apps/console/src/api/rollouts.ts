@@ -1,8 +1,7 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { ChangeRequest } from './change-requests';
 import { expensive, type Pace, polled } from './freshness';
-import type { ApiSchemas } from './client';
-import { api, dataOf } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 import { pagedQuery, queryClient } from './queries';
 import { retryWrite } from './retry-write';
 

@@ -1,7 +1,6 @@
 import { type InfiniteData, infiniteQueryOptions, queryOptions } from '@tanstack/react-query';
-import type { ApiSchemas } from './client';
 import { cheap, polled } from './freshness';
-import { api, dataOf } from './client';
+import { api, type ApiSchemas, dataOf } from './client';
 
 export type ValueColumn = ApiSchemas['ValueColumnDto'];
 export type ValueRow = ApiSchemas['ValueRowDto'];

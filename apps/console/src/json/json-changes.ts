@@ -1,7 +1,5 @@
-import { diffJson, jsonText, parseStored } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
-import type { JsonNode } from './json-tree';
-import { kindOf, textOf } from './json-tree';
+import { diffJson, jsonText, type JsonValue, parseStored } from '@config-guardian/values';
+import { type JsonNode, kindOf, textOf } from './json-tree';
 
 /** A difference at one path. `before` is absent for an added value, and `after` for a removed one. */
 export interface Change {

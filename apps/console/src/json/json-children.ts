@@ -1,5 +1,4 @@
-import type { Path, JsonNode } from './json-tree';
-import { compact, textOf } from './json-tree';
+import { compact, type JsonNode, type Path, textOf } from './json-tree';
 
 /** An object field or array item in the source text. */
 export interface JsonChild {

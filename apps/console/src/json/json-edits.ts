@@ -1,8 +1,6 @@
 import { pointerOf } from '@config-guardian/values';
-import type { ChildrenChange, JsonChild } from './json-children';
-import { matchesChange, childrenOf, indexOfChild } from './json-children';
-import type { Path, JsonNode } from './json-tree';
-import { kindOf, findNearest, parseJson, pretty } from './json-tree';
+import { type ChildrenChange, childrenOf, indexOfChild, type JsonChild, matchesChange } from './json-children';
+import { findNearest, type JsonNode, kindOf, parseJson, type Path, pretty } from './json-tree';
 
 /** Replaces a range of the text. */
 export interface TextEdit {

@@ -2,18 +2,19 @@ import {
   isJsonObject,
   isSameJsonValue,
   jsonText,
+  type LineConflict,
+  type MaybeJson,
   mergeConcurrentEdits,
+  type MergeSides,
   mergeTextContents,
   pointerOf,
   splitLines,
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
-import type { LineConflict, MaybeJson, MergeSides } from '@config-guardian/values';
 import { exactValueOf } from './json-changes';
 import { applyEdits, removeValue, setValue } from './json-edits';
-import type { Path, JsonNode } from './json-tree';
-import { findNearest, parseJson } from './json-tree';
+import { findNearest, type JsonNode, parseJson, type Path } from './json-tree';
 import { parseTextValue, textValueJson } from './text-values';
 
 /** A path that both sides changed differently. An absent side means that the value was removed. */

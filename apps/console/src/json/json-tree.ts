@@ -1,5 +1,12 @@
-import type { Node, ParseError } from 'jsonc-parser';
-import { createScanner, format, getNodeValue, parseTree, printParseErrorCode } from 'jsonc-parser';
+import {
+  createScanner,
+  format,
+  getNodeValue,
+  type Node,
+  type ParseError,
+  parseTree,
+  printParseErrorCode,
+} from 'jsonc-parser';
 import { unescapeToken } from '@config-guardian/values';
 
 /** Field names and array indexes, starting at the root. */

@@ -1,12 +1,9 @@
 import { changesBetween } from './json-changes';
 import { applyEdits, insertItem, removeValue, setValue, swapItems } from './json-edits';
-import type { Merge, Resolutions } from './json-merge';
-import { merge, applyMerge } from './json-merge';
+import { applyMerge, type Merge, merge, type Resolutions } from './json-merge';
 import { JsonText, readJson, writeJson } from './json-text';
-import type { ChildrenChange } from './json-children';
-import { matchesChange } from './json-children';
-import type { JsonNode } from './json-tree';
-import { compact, parseJson, pretty } from './json-tree';
+import { type ChildrenChange, matchesChange } from './json-children';
+import { compact, type JsonNode, parseJson, pretty } from './json-tree';
 
 const keeping = ({ conflicts }: Merge, pointers: readonly string[] = []): Resolutions =>
   new Map(conflicts.map((conflict) => [conflict, pointers.includes(conflict.pointer) ? 'mine' : 'theirs']));

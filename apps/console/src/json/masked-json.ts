@@ -1,5 +1,4 @@
-import { appendToken, maskPasswords } from '@config-guardian/values';
-import type { JsonValue, ValueLocation } from '@config-guardian/values';
+import { appendToken, type JsonValue, maskPasswords, type ValueLocation } from '@config-guardian/values';
 import { applyEdits } from './json-edits';
 import { fieldsOf, itemsOf, type JsonNode, kindOf, parseJson, textOf } from './json-tree';
 import { resolvesToString } from './secret-references';

@@ -1,7 +1,5 @@
-import type { Resolution } from './json-merge';
-import { applyMerge, merge } from './json-merge';
-import type { JsonNode } from './json-tree';
-import { parseJson } from './json-tree';
+import { applyMerge, merge, type Resolution } from './json-merge';
+import { type JsonNode, parseJson } from './json-tree';
 
 const parse = (value: unknown): JsonNode => parseJson(JSON.stringify(value)).root as JsonNode;
 

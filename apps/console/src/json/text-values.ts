@@ -1,5 +1,4 @@
-import { formatCount, splitLines, textOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { formatCount, type JsonValue, splitLines, textOf } from '@config-guardian/values';
 
 /** A string or a template. */
 export interface TextValue {

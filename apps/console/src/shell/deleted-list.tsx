@@ -8,8 +8,7 @@ import { Person } from '../ui/people';
 import { ClockTime, RelativeTime } from '../ui/relative-time';
 import { Table, RowButton } from '../ui/table';
 import { UserText } from '../ui/user-text';
-import type { Restorable } from './restore-deleted';
-import { restoreDeleted } from './restore-deleted';
+import { type Restorable, restoreDeleted } from './restore-deleted';
 
 type Deletion = Pick<ApiSchemas['ProjectDto'], 'deletedAt' | 'deletedBy' | 'deletedByName' | 'restorableUntil'>;
 

@@ -1,8 +1,7 @@
 import { shorten } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import type { ChangeRequest } from '../api/change-requests';
-import { decideRequest, cacheRequest, waitingChangeRequestsQuery } from '../api/change-requests';
+import { cacheRequest, type ChangeRequest, decideRequest, waitingChangeRequestsQuery } from '../api/change-requests';
 import { useChange } from '../ui/use-change';
 import { ChangeButton } from '../ui/change-button';
 import { environmentNameOf } from '../ui/environment';
@@ -11,8 +10,7 @@ import { InlineLink, RequestLink } from '../ui/links';
 import { Person } from '../ui/people';
 import { RelativeTime } from '../ui/relative-time';
 import { UserText } from '../ui/user-text';
-import type { Project } from '../ui/project-family';
-import { useProjectFamily } from '../ui/project-family';
+import { type Project, useProjectFamily } from '../ui/project-family';
 
 const maxReasonLength = 160;
 

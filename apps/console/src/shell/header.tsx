@@ -15,8 +15,7 @@ import { MenuButton, MenuItem, MenuLink } from '../ui/menu-button';
 import { notifyError } from '../ui/notices';
 import { revealBidiControls, UserText } from '../ui/user-text';
 import { useCurrentDestination } from './destinations';
-import type { ProjectFamily } from '../ui/project-family';
-import { useProjectFamily } from '../ui/project-family';
+import { type ProjectFamily, useProjectFamily } from '../ui/project-family';
 import { useLastEnvironments } from './last-environment';
 import { openPalette } from './palette';
 

@@ -1,8 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMatches, useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { NodeHealth } from '../api/node-health';
-import { health } from '../api/node-health';
+import { health, type NodeHealth } from '../api/node-health';
 import { cluster, currentUserQuery } from '../api/queries';
 import { waitingChangeRequestsQuery } from '../api/change-requests';
 import { useSubject } from '../api/subject';

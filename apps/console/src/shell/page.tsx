@@ -5,8 +5,7 @@ import { Outlet, useLocation, useRouter, useRouterState } from '@tanstack/react-
 import { type ReactNode, useEffect, useState, useSyncExternalStore, lazy, Suspense } from 'react';
 import { formatCount } from '@config-guardian/values';
 import { followServer, showsStaleData } from '../api/follow-server';
-import type { User } from '../api/login';
-import { login } from '../api/login';
+import { login, type User } from '../api/login';
 import { watchHealth, health } from '../api/node-health';
 import { currentUserQuery, queryClient } from '../api/queries';
 import { useSubject } from '../api/subject';

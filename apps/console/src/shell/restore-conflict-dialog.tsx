@@ -5,8 +5,7 @@ import { Dialog } from '../ui/dialog';
 import { ErrorAlert } from '../ui/error-alert';
 import { UserText } from '../ui/user-text';
 import { Form } from '../ui/form';
-import type { Restorable } from './restore-deleted';
-import { nameConflict, notifyRestored } from './restore-deleted';
+import { nameConflict, notifyRestored, type Restorable } from './restore-deleted';
 import { DialogButtons } from '../ui/dialog-buttons';
 
 /**

@@ -1,10 +1,8 @@
 import { useParams, useRouterState } from '@tanstack/react-router';
-import type { ReactNode } from 'react';
-import { useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { NavigationLink } from '../ui/links';
 import { ScreenTabs } from '../ui/screen';
-import type { Destination } from './destinations';
-import { useCurrentDestination, useDestinations } from './destinations';
+import { type Destination, useCurrentDestination, useDestinations } from './destinations';
 import { EnvironmentTabs } from './environment-tabs';
 
 const scopeLabels = {

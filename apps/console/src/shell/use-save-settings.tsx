@@ -1,12 +1,16 @@
-import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useAction } from '../api/actions';
 import { hasCode, messageOf } from '../api/problem';
 import { byStage } from '../ui/environment';
 import type { Project } from '../ui/project-family';
 import { useChange } from '../ui/use-change';
-import type { EnvironmentPreview, Review, SettingsPreview } from './settings-review';
-import { changedLabelsOf, SettingsReview } from './settings-review';
+import {
+  changedLabelsOf,
+  type EnvironmentPreview,
+  type Review,
+  type SettingsPreview,
+  SettingsReview,
+} from './settings-review';
 import { changeEach } from './use-environments';
 import { queryClient } from '../api/queries';
 import type { PinnedFields } from '../ui/use-pinned';

@@ -1,5 +1,4 @@
-import type { ButtonProps, ElementProps } from '@mantine/core';
-import { Button } from '@mantine/core';
+import { Button, type ButtonProps, type ElementProps } from '@mantine/core';
 import { useId } from 'react';
 import { useWriteDisabledReason } from '../api/node-health';
 import { disabledAttributes } from './use-deferred-action';

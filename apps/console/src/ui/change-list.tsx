@@ -1,13 +1,11 @@
 import { useMemo, useState } from 'react';
 import { shortenPair, truncate } from '@config-guardian/values';
 import type { ApiSchemas } from '../api/client';
-import type { ChangeLocation } from '../json/pointer-labels';
-import { formatChangePath, referenceSuffix } from '../json/pointer-labels';
+import { type ChangeLocation, formatChangePath, referenceSuffix } from '../json/pointer-labels';
 import { formatSecretChange } from '../json/secret-references';
 import { textChangeOf } from '../json/text-values';
 import { useIsPlainData } from './plain-data-context';
-import type { ShownHunk } from './line-diff';
-import { LineDiff, TextDiff } from './line-diff';
+import { LineDiff, type ShownHunk, TextDiff } from './line-diff';
 import { useMaskedSides } from './masked-values';
 import { UserText } from './user-text';
 

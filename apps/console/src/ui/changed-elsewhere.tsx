@@ -1,6 +1,5 @@
 import { Alert, Button, Group, Stack } from '@mantine/core';
-import type { MouseEvent, ReactNode } from 'react';
-import { useEffect } from 'react';
+import { type MouseEvent, type ReactNode, useEffect } from 'react';
 import { runningActions } from '../api/actions';
 import { isConflict } from '../api/problem';
 import { useSubject } from '../api/subject';

@@ -1,7 +1,5 @@
-import type { TextInputProps } from '@mantine/core';
-import { CloseButton, TextInput } from '@mantine/core';
-import type { SyntheticEvent } from 'react';
-import { useEffect, useRef } from 'react';
+import { CloseButton, TextInput, type TextInputProps } from '@mantine/core';
+import { type SyntheticEvent, useEffect, useRef } from 'react';
 import { offsetText } from '@config-guardian/values';
 import { validateDateTimeField, incompleteDateTime, possibleInstantsOf, localOffsetAt } from './local-time';
 

@@ -1,5 +1,4 @@
-import type { ButtonProps, GroupProps } from '@mantine/core';
-import { Button, Group } from '@mantine/core';
+import { Button, type ButtonProps, Group, type GroupProps } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import type { ReactNode } from 'react';
 

@@ -1,10 +1,16 @@
-import type { ModalProps } from '@mantine/core';
 // oxlint-disable-next-line no-restricted-imports -- This is the wrapper that everything else uses.
-import { Modal } from '@mantine/core';
-import type { FocusEvent, KeyboardEvent, MouseEvent, SyntheticEvent } from 'react';
-import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
-import type { Action } from '../api/actions';
-import { runningActions } from '../api/actions';
+import { Modal, type ModalProps } from '@mantine/core';
+import {
+  type FocusEvent,
+  type KeyboardEvent,
+  type MouseEvent,
+  type SyntheticEvent,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+} from 'react';
+import { type Action, runningActions } from '../api/actions';
 import { useSubject } from '../api/subject';
 import { dialogLocks } from './open-dialogs';
 

@@ -1,7 +1,6 @@
 import { Stack, Text, Title } from '@mantine/core';
 import type { ReactNode } from 'react';
-import type { IconName } from './icons';
-import { Icon } from './icons';
+import { Icon, type IconName } from './icons';
 
 interface EmptyProps {
   readonly icon: IconName;

@@ -1,7 +1,6 @@
 import { createMemoryHistory, createRootRoute, createRouter, RouterContextProvider } from '@tanstack/react-router';
 import { renderPage } from '../../test/render-page';
-import type { ProblemDocument } from '../api/problem';
-import { joinSentences, Problem } from '../api/problem';
+import { joinSentences, Problem, type ProblemDocument } from '../api/problem';
 import { ErrorAlert } from './error-alert';
 import { formatInZone } from './scheduled-time';
 

@@ -1,5 +1,11 @@
-import { diffLines, formatCount, maskHunk, sliceWellFormed } from '@config-guardian/values';
-import type { LineHunk, ValueLocation } from '@config-guardian/values';
+import {
+  diffLines,
+  formatCount,
+  type LineHunk,
+  maskHunk,
+  sliceWellFormed,
+  type ValueLocation,
+} from '@config-guardian/values';
 import { Fragment, useMemo, useState } from 'react';
 import type { TextChange } from '../json/text-values';
 import { RevealButton } from './masked-values';

@@ -1,9 +1,7 @@
-import type { AnchorProps, ButtonProps } from '@mantine/core';
-import { Anchor, Button } from '@mantine/core';
+import { Anchor, type AnchorProps, Button, type ButtonProps } from '@mantine/core';
 import { createLink } from '@tanstack/react-router';
 import type { AnchorHTMLAttributes, ReactNode, Ref } from 'react';
-import type { IconName } from './icons';
-import { Icon } from './icons';
+import { Icon, type IconName } from './icons';
 import { UserText } from './user-text';
 
 type WithAnchorProps<Props> = Props &

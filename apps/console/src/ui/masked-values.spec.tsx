@@ -1,8 +1,7 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen } from '@testing-library/react';
 import { renderPage } from '../../test/render-page';
-import { ChangeList } from './change-list';
-import type { DisplayChange } from './change-list';
+import { ChangeList, type DisplayChange } from './change-list';
 
 it.each<[string, DisplayChange]>([
   ['a changed field', { pointer: '/password', before: '"hunter1"', after: '"hunter2"' }],

@@ -1,6 +1,13 @@
 import { createLink } from '@tanstack/react-router';
-import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
-import { useId, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type ComponentProps,
+  type KeyboardEvent,
+  type ReactNode,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 
 interface MenuButtonProps extends ComponentProps<'button'> {
   /** The `MenuItem`s and `MenuLink`s, which are mounted only while the menu is open. */

@@ -1,6 +1,5 @@
 import { Button, CloseButton } from '@mantine/core';
-import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { messageOf } from '../api/problem';
 import { Subject, useSubject } from '../api/subject';
 import { ServerMessage } from './server-message';

@@ -1,5 +1,4 @@
-import type { ComboboxItem, SelectProps } from '@mantine/core';
-import { Select } from '@mantine/core';
+import { type ComboboxItem, Select, type SelectProps } from '@mantine/core';
 import { useEffect, useRef, useState } from 'react';
 
 interface SearchSelectProps extends Omit<SelectProps, 'data' | 'value' | 'onChange'> {

@@ -1,6 +1,5 @@
 import { formatCount } from '@config-guardian/values';
-import { byStage, isProduction, ProjectName } from './environment';
-import type { NamedProject } from './environment';
+import { byStage, isProduction, type NamedProject, ProjectName } from './environment';
 
 export interface Target extends NamedProject {
   /** The number of connected instances, if it is known. */

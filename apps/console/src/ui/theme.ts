@@ -1,5 +1,4 @@
-import type { CSSVariablesResolver, MantineColorsTuple } from '@mantine/core';
-import { createTheme } from '@mantine/core';
+import { createTheme, type CSSVariablesResolver, type MantineColorsTuple } from '@mantine/core';
 
 /** The shades have enough contrast for small text in both light and dark mode. */
 export const theme = createTheme({

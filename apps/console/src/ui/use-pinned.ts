@@ -1,5 +1,4 @@
-import type { QueryKey } from '@tanstack/react-query';
-import { replaceEqualDeep } from '@tanstack/react-query';
+import { type QueryKey, replaceEqualDeep } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useAction } from '../api/actions';
 import { queryClient } from '../api/queries';

@@ -1,5 +1,4 @@
-import type { ReactNode } from 'react';
-import { Children } from 'react';
+import { Children, type ReactNode } from 'react';
 
 /** Invisible characters that change the direction of the following text, and could make one name pass for another. */
 const bidiControls = /[\u202a-\u202e\u2066-\u2069]/g;

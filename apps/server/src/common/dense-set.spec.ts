@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { Slot } from './dense-set';
-import { DenseSet } from './dense-set';
+import { DenseSet, type Slot } from './dense-set';
 
 describe('DenseSet', () => {
   it('behaves like a Set for any sequence of adds and removes', async () => {

@@ -1,9 +1,8 @@
-import type { DynamicModule } from '@nestjs/common';
 import { LoggerModule, Logger } from 'nestjs-pino';
 import type { LogLevel } from './settings/settings';
 import { createLogDestination } from './log-destination';
 import { tracing } from './tracing';
-import { Injectable } from '@nestjs/common';
+import { type DynamicModule, Injectable } from '@nestjs/common';
 
 const identity = (value: unknown): unknown => value;
 

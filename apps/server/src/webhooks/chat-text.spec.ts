@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { ChatNames } from './chat-text';
-import { escapeChatText, formatChatMessage } from './chat-text';
+import { type ChatNames, escapeChatText, formatChatMessage } from './chat-text';
 import type { WebhookEvent } from './webhook-message';
 import { eventTypes } from './webhook.rules';
 

@@ -3,8 +3,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import type { WebhookProgress } from './commands/record-webhook-progress.command';
 import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
 import type { EventBatch } from './events/event-batch';
-import type { DeliveryContext } from './delivery-queue';
-import { DeliveryQueue } from './delivery-queue';
+import { type DeliveryContext, DeliveryQueue } from './delivery-queue';
 import type { WebhookEvent } from './webhook-message';
 import { maxPendingDeliveries } from './webhook.rules';
 

@@ -2,8 +2,7 @@ import type { WebhookProgress } from './commands/record-webhook-progress.command
 import { retryDelayMs, disableAfterMs, isAccepted, isGone, isResponse, prunedResult } from './retries.rules';
 import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
 import type { EventBatch } from './events/event-batch';
-import type { WebhookEvent } from './webhook-message';
-import { deliveryTypeOf, messageKeyOf } from './webhook-message';
+import { deliveryTypeOf, messageKeyOf, type WebhookEvent } from './webhook-message';
 import type { WebhookSenderEntity } from './webhook-sender.entity';
 import type { WebhookEntity } from './webhook.entity';
 import type { AttemptResult } from './webhook-requests';

@@ -11,11 +11,9 @@ import { findDeletedProject } from '../access/projects/deleted-project.rules';
 import { parseProjectName } from '../access/projects/environment.rules';
 import { projects } from '../access/projects/projects.table';
 import { actorName } from '../access/roles/actor-name.rules';
-import type { ChatNames } from './chat-text';
-import { formatChatMessage } from './chat-text';
+import { type ChatNames, formatChatMessage } from './chat-text';
 import { toTeamsMessage } from './teams-card';
-import { type WebhookEvent, bodyOf } from './webhook-message';
-import type { EventChange } from './webhook-message';
+import { bodyOf, type EventChange, type WebhookEvent } from './webhook-message';
 import type { EventType, WebhookRow } from './webhook.rules';
 
 const writeEventTypes: ReadonlySet<EventType> = new Set([

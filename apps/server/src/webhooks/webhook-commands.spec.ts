@@ -4,8 +4,7 @@ import { deleteProject } from '../access/projects/commands/delete-project.comman
 import { createWebhook } from './commands/create-webhook.command';
 import { deleteWebhook } from './commands/delete-webhook.command';
 import { disableWebhook } from './commands/disable-webhook.command';
-import { recordWebhookProgress } from './commands/record-webhook-progress.command';
-import type { WebhookProgress } from './commands/record-webhook-progress.command';
+import { recordWebhookProgress, type WebhookProgress } from './commands/record-webhook-progress.command';
 import { redeliverWebhook } from './commands/redeliver-webhook.command';
 import { rotateWebhookSecret } from './commands/rotate-webhook-secret.command';
 import { testWebhook } from './commands/test-webhook.command';

@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Page, PageQuery } from '../common/http/pagination/page';
-import { decodeCursor, toPage } from '../common/http/pagination/page';
+import { decodeCursor, type Page, type PageQuery, toPage } from '../common/http/pagination/page';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
 import { createRoleLookup } from '../content/configs/schema-changes/impact-visibility.rules';
@@ -11,8 +10,7 @@ import { testWebhook } from './commands/test-webhook.command';
 import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
 import { WebhookBodies } from './webhook-bodies';
 import { WebhookHistory } from './webhook-history';
-import type { MessageKey, WebhookEvent } from './webhook-message';
-import { parseDeliveryType } from './webhook-message';
+import { type MessageKey, parseDeliveryType, type WebhookEvent } from './webhook-message';
 import { WebhookMessageIds } from './webhook-message-ids';
 import { scopeOf } from './webhook-scope.rules';
 import { WebhookUrls } from './webhook-urls';

@@ -5,8 +5,7 @@ import { History } from '../storage/consensus/history';
 import type { EventBatch, EventRange } from './events/event-batch';
 import { readProjectEvents } from './events/project-events';
 import { mergeEvents } from './merge-events';
-import type { WebhookEvent } from './webhook-message';
-import { eventFor, parseDeliveryType, subjectIdOf } from './webhook-message';
+import { eventFor, parseDeliveryType, subjectIdOf, type WebhookEvent } from './webhook-message';
 import type { WebhookScope } from './webhook-scope.rules';
 
 const timeoutMs = 10_000;

@@ -1,6 +1,5 @@
 import { Webhook } from 'standardwebhooks';
-import type { WebhookEvent } from './webhook-message';
-import { bodyOf, messageIdOf, generateSecret, signHeaders, eventFor } from './webhook-message';
+import { bodyOf, eventFor, generateSecret, messageIdOf, signHeaders, type WebhookEvent } from './webhook-message';
 
 const event: WebhookEvent = {
   type: 'config.changed',

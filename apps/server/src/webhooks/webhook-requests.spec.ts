@@ -2,8 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { ScriptedProxy } from '../../../../libs/client/test/scripted-proxy';
 import { WebhookReceiver } from '../../../../test/support/delivery/webhook-receiver';
 import { WebhookRequests } from './webhook-requests';
-import type { HostResolver } from './webhook-targets';
-import { WebhookTargets } from './webhook-targets';
+import { type HostResolver, WebhookTargets } from './webhook-targets';
 
 const message = [{ 'webhook-id': 'one' }, '{"type":"webhook.test"}'] as const;
 

@@ -1,10 +1,7 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleDestroy } from '@nestjs/common';
-import type { IncomingMessage } from 'node:http';
-import { Agent as HttpAgent } from 'node:http';
+import { Injectable, type OnModuleDestroy } from '@nestjs/common';
+import { Agent as HttpAgent, type IncomingMessage } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
-import type { Agents } from '../../../../libs/client/src/http/outgoing-request';
-import { beginRequest } from '../../../../libs/client/src/http/outgoing-request';
+import { type Agents, beginRequest } from '../../../../libs/client/src/http/outgoing-request';
 import { proxyAgents } from '../common/http/outbound-proxy';
 import { release } from '../common/release';
 import { Rejected } from '../common/problems/rejected';

@@ -1,7 +1,6 @@
 import type { LookupAddress } from 'node:dns';
 import type { Rejected } from '../common/problems/rejected';
-import { WebhookTargets } from './webhook-targets';
-import type { HostResolver } from './webhook-targets';
+import { type HostResolver, WebhookTargets } from './webhook-targets';
 
 /** Uses a mock resolver, so there are no DNS queries or connections. */
 function setUp(dnsResults: readonly (readonly string[])[], allowed: readonly string[] | null = null) {

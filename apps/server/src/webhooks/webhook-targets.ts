@@ -1,12 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { Resolver, lookup } from 'node:dns/promises';
-import type { LookupFunction } from 'node:net';
-import { isIPv6 } from 'node:net';
+import { isIPv6, type LookupFunction } from 'node:net';
 import { findOutboundProxy } from '../common/http/outbound-proxy';
 import { reject, Rejected } from '../common/problems/rejected';
 import type { ProxySettings } from '../common/settings/proxy-settings';
-import { SETTINGS } from '../common/settings/settings';
-import type { Settings } from '../common/settings/settings';
+import { SETTINGS, type Settings } from '../common/settings/settings';
 import { ipLiteralOf, isPublicAddress, withoutBrackets } from './address.rules';
 
 /**

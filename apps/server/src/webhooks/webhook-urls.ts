@@ -1,15 +1,11 @@
 import { isChatFormat } from '@config-guardian/values';
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { kidOf } from '../common/string-cipher';
 import { ConsensusService } from '../storage/consensus/consensus.service';
-import type { LeaderTask } from '../storage/consensus/leader-tasks';
-import { LeaderTasks } from '../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../storage/consensus/leader-tasks';
 import { Keyring } from '../storage/encryption/keyring';
-import type { EncryptedUrl } from './commands/encrypt-webhook-urls.command';
-import { encryptWebhookUrls } from './commands/encrypt-webhook-urls.command';
-import type { StoredUrl } from './stored-url';
-import { ciphertextOf, purposeOf, withFragment } from './stored-url';
+import { type EncryptedUrl, encryptWebhookUrls } from './commands/encrypt-webhook-urls.command';
+import { ciphertextOf, purposeOf, type StoredUrl, withFragment } from './stored-url';
 import { webhooks } from './webhooks.table';
 
 const batchSize = 50;

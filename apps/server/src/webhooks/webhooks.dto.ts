@@ -14,10 +14,8 @@ import { chatEventTypes } from '@config-guardian/values';
 import { RestorableDto, DeletedFlag } from '../common/http/deleted-items';
 import { PageQuery } from '../common/http/pagination/page';
 import { IsStringUpTo } from '../common/http/validation/bounds';
-import type { WebhookFormat } from './webhook.entity';
-import { webhookFormats } from './webhook.entity';
-import type { EventType } from './webhook.rules';
-import { eventTypes, defaultEventTypes } from './webhook.rules';
+import { type WebhookFormat, webhookFormats } from './webhook.entity';
+import { defaultEventTypes, type EventType, eventTypes } from './webhook.rules';
 
 const exampleWebhookId = 'b7f6c1de-3c0b-4f0a-9f57-2f2d6f1c9e10';
 const maxUrlLength = 2000;

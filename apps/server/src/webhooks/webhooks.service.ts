@@ -1,15 +1,12 @@
 import { chatEventTypes, isChatFormat } from '@config-guardian/values';
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import type { DeletionPreviewDto } from '../common/http/deletion-preview';
-import { unusedPreview } from '../common/http/deletion-preview';
-import type { Page } from '../common/http/pagination/page';
-import { decodeCursor, toPage } from '../common/http/pagination/page';
+import { type DeletionPreviewDto, unusedPreview } from '../common/http/deletion-preview';
+import { decodeCursor, type Page, toPage } from '../common/http/pagination/page';
 import { withEtagInRejection } from '../common/http/etag-in-rejection';
 import { ifMatchOf } from '../common/http/precondition';
 import type { RequestContext } from '../common/http/request-context';
-import { SETTINGS } from '../common/settings/settings';
-import type { Settings } from '../common/settings/settings';
+import { SETTINGS, type Settings } from '../common/settings/settings';
 import { ConsensusService } from '../storage/consensus/consensus.service';
 import { toDeletionView, findDeleted, restoreDeadlineFrom } from '../storage/consensus/deletions/deletion.rules';
 import { projectNamesOf } from '../access/projects/project.rules';
@@ -24,8 +21,15 @@ import { requireAdminInEnvironments } from './webhook-settings.rules';
 import { WebhookTargets } from './webhook-targets';
 import { WebhookUrls } from './webhook-urls';
 import type { WebhookEntity } from './webhook.entity';
-import type { WebhookRow, WebhookView } from './webhook.rules';
-import { requireWebhook, defaultEventTypes, pauseOf, viewOf, webhookEtag } from './webhook.rules';
+import {
+  defaultEventTypes,
+  pauseOf,
+  requireWebhook,
+  viewOf,
+  webhookEtag,
+  type WebhookRow,
+  type WebhookView,
+} from './webhook.rules';
 import type {
   CreatedWebhookDto,
   CreateWebhookDto,

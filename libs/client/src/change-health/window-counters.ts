@@ -1,7 +1,6 @@
 import type { HealthWindow } from './health-window';
 import { OpenPeriod } from '../signals/open-period';
-import { isMeasured } from '../signals/signal-history';
-import type { Counters, SignalHistory } from '../signals/signal-history';
+import { type Counters, isMeasured, type SignalHistory } from '../signals/signal-history';
 
 /**
  * Counts the service's work for a window, which is the time after a published change in which the cluster watches the

@@ -2,12 +2,10 @@ import type { IncomingMessage } from 'node:http';
 import type { ApiKey } from '../options/api-key';
 import type { CandidateFeed } from '../rollouts/candidate-feed';
 import type { Clock } from '../common/clock';
-import type { StreamBlock } from '../http/event-parser';
-import { EventParser } from '../http/event-parser';
+import { EventParser, type StreamBlock } from '../http/event-parser';
 import type { HealthFeed } from './health-feed';
 import type { LiveValues } from '../values/live-values';
-import type { NodeRequests } from '../http/node-requests';
-import { idleTimeoutMs, startIdleTimer } from '../http/node-requests';
+import { idleTimeoutMs, type NodeRequests, startIdleTimer } from '../http/node-requests';
 import { parseChanges, parseConfig, parseProject } from '../values/received-config';
 
 /**

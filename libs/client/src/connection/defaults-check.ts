@@ -1,8 +1,7 @@
 import type { ApiKey } from '../options/api-key';
 import type { Clock } from '../common/clock';
 import type { LiveValues } from '../values/live-values';
-import { idleTimeoutMs, isNotPermitted, NodeResponseError } from '../http/node-requests';
-import type { NodeRequests } from '../http/node-requests';
+import { idleTimeoutMs, isNotPermitted, type NodeRequests, NodeResponseError } from '../http/node-requests';
 import type { Nodes } from '../http/nodes';
 import type { Settings } from '../options/options';
 import { sleep } from '../common/sleep';

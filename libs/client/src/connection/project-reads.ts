@@ -1,10 +1,8 @@
 import type { ApiKey } from '../options/api-key';
 import type { Clock } from '../common/clock';
 import type { PartialValues, ProjectValues } from '../values/live-values';
-import type { NodeResponse, NodeRequests } from '../http/node-requests';
-import { NodeConnectionError, proxyResponseAdvice } from '../http/node-requests';
-import { parseConfig, parseProject, parseUnavailable } from '../values/received-config';
-import type { ReceivedConfig } from '../values/received-config';
+import { NodeConnectionError, type NodeRequests, type NodeResponse, proxyResponseAdvice } from '../http/node-requests';
+import { parseConfig, parseProject, parseUnavailable, type ReceivedConfig } from '../values/received-config';
 
 export interface ReadRequest {
   /** `local` returns the node's own state, even if it is partitioned from the cluster. */

@@ -1,10 +1,8 @@
-import type { ClientRequest, IncomingMessage, OutgoingHttpHeaders } from 'node:http';
-import { Agent as HttpAgent } from 'node:http';
+import { Agent as HttpAgent, type ClientRequest, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import type { Clock } from '../common/clock';
 import type { Settings } from '../options/options';
-import { beginRequest, planRoute } from './outgoing-request';
-import type { PlainRequest, RouteOptions } from './outgoing-request';
+import { beginRequest, type PlainRequest, planRoute, type RouteOptions } from './outgoing-request';
 import { release } from '../common/release';
 
 /** A node could not be reached or did not respond in time. */

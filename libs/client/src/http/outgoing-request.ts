@@ -1,13 +1,14 @@
 // Sends a request by one of three routes: directly, through a proxy that forwards it (for an http: target), or through
 // a tunnel that a proxy opens on CONNECT (for an https: target).
-import type { Agent as HttpAgent, ClientRequest, OutgoingHttpHeaders } from 'node:http';
-import { request as requestHttp } from 'node:http';
-import type { Agent as HttpsAgent, RequestOptions } from 'node:https';
-import { request as requestHttps } from 'node:https';
-import type { Socket } from 'node:net';
-import { isIP } from 'node:net';
-import type { ConnectionOptions, SecureContextOptions } from 'node:tls';
-import { connect as connectTls } from 'node:tls';
+import {
+  type Agent as HttpAgent,
+  type ClientRequest,
+  type OutgoingHttpHeaders,
+  request as requestHttp,
+} from 'node:http';
+import { type Agent as HttpsAgent, request as requestHttps, type RequestOptions } from 'node:https';
+import { isIP, type Socket } from 'node:net';
+import { connect as connectTls, type ConnectionOptions, type SecureContextOptions } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
 
 const httpsPort = 443;

@@ -7,8 +7,7 @@
 // Three reports have such fields: the applied report, the report on a published change's window, and the report on a
 // rollout. Everything runs on the service's event loop.
 import type { Clock } from '../common/clock';
-import { isMeasured } from '../signals/signal-history';
-import type { Counters, SignalHistory } from '../signals/signal-history';
+import { type Counters, isMeasured, type SignalHistory } from '../signals/signal-history';
 import type { StartupReads } from '../values/startup-reads';
 
 interface UnreadKeys {

@@ -7,8 +7,7 @@
 // Times are milliseconds on the client's monotonic clock.
 import type { CounterPeriods, RolloutOffer } from './rollout-offer';
 import { OpenPeriod } from '../signals/open-period';
-import { isMeasured } from '../signals/signal-history';
-import type { Counters, SignalHistory } from '../signals/signal-history';
+import { type Counters, isMeasured, type SignalHistory } from '../signals/signal-history';
 
 /** Describes the last rollout in which this client held a candidate that has not been published. */
 export interface LastCandidate {

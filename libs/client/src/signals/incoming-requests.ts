@@ -4,13 +4,10 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
 import type { Server, Socket } from 'node:net';
 import type { Clock } from '../common/clock';
-import { prependListenerQuietly } from './channels';
-import type { Subscribers } from './channels';
+import { prependListenerQuietly, type Subscribers } from './channels';
 import { ProbeSeconds } from './probe-seconds';
-import { parseGrpcTimeoutMs, statusOf } from './response-status';
-import type { Exchange } from './response-status';
-import { classifyResponse, maxLatencyMs } from './signal-source';
-import type { SignalTotals } from './signal-source';
+import { type Exchange, parseGrpcTimeoutMs, statusOf } from './response-status';
+import { classifyResponse, maxLatencyMs, type SignalTotals } from './signal-source';
 import { Tally } from './tally';
 
 interface HttpMessage {

@@ -1,5 +1,4 @@
-import { countBetween } from './signal-history';
-import type { Counters, Sample, SignalHistory } from './signal-history';
+import { countBetween, type Counters, type Sample, type SignalHistory } from './signal-history';
 
 /**
  * Counts the service's work since a rollout or a change began, for the reports by which the cluster judges it. `start`

@@ -1,5 +1,4 @@
-import { maxOutcomeNameLength, maxOutcomes } from './signal-source';
-import type { SignalTotals } from './signal-source';
+import { maxOutcomeNameLength, maxOutcomes, type SignalTotals } from './signal-source';
 import { Tally } from './tally';
 
 /**

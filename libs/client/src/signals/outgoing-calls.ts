@@ -2,8 +2,7 @@ import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { Clock } from '../common/clock';
 import { userAgentPrefix } from '../http/node-requests';
 import type { Subscribers } from './channels';
-import { isFailedCall } from './signal-source';
-import type { Count } from './signal-source';
+import { type Count, isFailedCall } from './signal-source';
 import { Tally } from './tally';
 
 interface ResponseMessage<Request> {

@@ -1,5 +1,4 @@
-import { probeFailureMs } from './signal-source';
-import type { Count } from './signal-source';
+import { type Count, probeFailureMs } from './signal-source';
 import { Tally } from './tally';
 
 /**

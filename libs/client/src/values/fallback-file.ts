@@ -2,8 +2,7 @@ import { readFile, stat } from 'node:fs/promises';
 // Jest's jsdom has no global TextDecoder.
 import { TextDecoder } from 'node:util';
 import { listKeys } from '../common/list-keys';
-import { parseProject, parseUnavailable } from './received-config';
-import type { ReceivedConfig } from './received-config';
+import { parseProject, parseUnavailable, type ReceivedConfig } from './received-config';
 
 /** The nodes learn only this code, because the file holds secrets. */
 type FallbackProblem = 'missing' | 'unreadable' | 'invalid' | 'incomplete';

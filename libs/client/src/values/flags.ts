@@ -1,8 +1,6 @@
 import type { ConfigValue } from '../common/config-value';
-import type { Flag, FlagPath } from '../common/flag';
-import { parseFlag, parseFlagPath } from '../common/flag';
-import type { FlagResult } from '../common/flag-rule';
-import { evaluateFlag } from '../common/flag-rule';
+import { type Flag, type FlagPath, parseFlag, parseFlagPath } from '../common/flag';
+import { evaluateFlag, type FlagResult } from '../common/flag-rule';
 
 /** A service may build paths from its callers' input, so both are limited. */
 const maxCachedPaths = 10_000;

@@ -4,8 +4,7 @@
 // published value or the default, with any local overrides. The nodes judge a change only by the instances that use it,
 // so `ReadKeys` records the configs that were ever read, and `StartupReads` those read only at startup.
 import type { Clock } from '../common/clock';
-import { ConfigStore } from './config-store';
-import type { StoredChanges } from './config-store';
+import { ConfigStore, type StoredChanges } from './config-store';
 import { ConfigValue } from '../common/config-value';
 import { Failures } from './failures';
 import { Flags } from './flags';

@@ -1,13 +1,13 @@
 import {
   appendToken,
   isJsonArray,
-  isSecretOrTemplate,
   isJsonObject,
   isSameJsonValue,
+  isSecretOrTemplate,
   jsonText,
+  type JsonValue,
   shorten,
 } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
 import { relaxedName, rootNameOf, servedValueOf, suffixOfField } from './flatten';
 import { SizeBudget } from './size-budget';
 import { SpringError } from './spring-error';

@@ -1,9 +1,7 @@
-import { parseStored, scalarToString } from '@config-guardian/values';
-import type { JsonObject } from '@config-guardian/values';
+import { type JsonObject, parseStored, scalarToString } from '@config-guardian/values';
 import type { ConfigSet } from '../config-set';
 import { profileDocumentKey, resourceKey } from './config-keys';
-import { flattenProperties, mergeProperties } from './flatten';
-import type { SpringProperties } from './flatten';
+import { flattenProperties, mergeProperties, type SpringProperties } from './flatten';
 import { activeProfiles } from './profiles';
 import { SizeBudget } from './size-budget';
 

@@ -1,5 +1,4 @@
-import { isJsonArray, isJsonObject } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, type JsonValue } from '@config-guardian/values';
 import { SizeBudget } from './size-budget';
 
 /** Properties by their flat name, such as `a.b` or `list[0]`, in the order of their config. */

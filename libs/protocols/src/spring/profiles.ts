@@ -1,6 +1,5 @@
 import { scalarToString } from '@config-guardian/values';
-import type { SpringProperties } from './flatten';
-import { mergeProperties } from './flatten';
+import { mergeProperties, type SpringProperties } from './flatten';
 import { resolvePlaceholders } from './placeholders';
 import { SpringError } from './spring-error';
 

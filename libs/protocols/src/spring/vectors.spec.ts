@@ -2,8 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jsonText } from '@config-guardian/values';
-import { effectiveProperties, springEnvironment } from './environment';
-import type { SpringPropertySource, SpringQuery } from './environment';
+import { effectiveProperties, springEnvironment, type SpringPropertySource, type SpringQuery } from './environment';
 
 interface Vectors {
   /** Both are JSON text, which keeps the order of fields and large numbers. */

@@ -1,7 +1,6 @@
 import * as fs from 'node:fs';
 import { dirname } from 'node:path';
-import type { LockWatch } from './directory-lock';
-import { lockDirectory } from './directory-lock';
+import { lockDirectory, type LockWatch } from './directory-lock';
 import type { FileSystem, OpenFile, Unlock } from './file-system';
 
 const ZEROES = Buffer.alloc(1 << 20);

@@ -1,6 +1,5 @@
 import { basename, dirname } from 'node:path';
-import type { FileSystem, OpenFile } from './file-system';
-import { DirectoryInUse } from './file-system';
+import { DirectoryInUse, type FileSystem, type OpenFile } from './file-system';
 import { seededRandom } from './seeded-random';
 import { SimulatedContent } from './simulated-content';
 

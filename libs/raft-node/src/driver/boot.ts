@@ -1,5 +1,4 @@
-import { checkEntry, configuration as noMembers } from '@config-guardian/raft';
-import type { Configuration, Position } from '@config-guardian/raft';
+import { checkEntry, type Configuration, configuration as noMembers, type Position } from '@config-guardian/raft';
 import type { DurableLog, OpenedLog } from '../durable-log';
 import { fromLogEntry } from '../entry-codec';
 import { LogMismatch } from '../log-mismatch';

@@ -1,9 +1,7 @@
-import type { MembershipChange } from '@config-guardian/raft';
-import { nodeOf } from '@config-guardian/raft';
+import { type MembershipChange, nodeOf } from '@config-guardian/raft';
 import type { Clock } from '../clock';
 import { LogError } from '../replicated-log';
-import type { Transport } from '../transport/transport';
-import { PeerError } from '../transport/transport';
+import { PeerError, type Transport } from '../transport/transport';
 import type { LeaderView } from './leader-view';
 
 /** Requests to the leader other than proposals. */

@@ -1,5 +1,4 @@
-import type { MemberId, SoftState } from '@config-guardian/raft';
-import { nodeOf } from '@config-guardian/raft';
+import { type MemberId, nodeOf, type SoftState } from '@config-guardian/raft';
 import type { Leadership } from '../replicated-log';
 
 /** Tracks the current leader according to the core, and notifies listeners of changes. */

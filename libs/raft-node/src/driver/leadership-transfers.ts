@@ -1,5 +1,4 @@
-import type { MemberId, RawNode, Refused } from '@config-guardian/raft';
-import { nodeOf } from '@config-guardian/raft';
+import { type MemberId, nodeOf, type RawNode, type Refused } from '@config-guardian/raft';
 import { LogError } from '../replicated-log';
 import type { LeaderView } from './leader-view';
 

@@ -1,5 +1,14 @@
-import { entrySize, MemoryStorage } from '@config-guardian/raft';
-import type { Configuration, Entry, InitialState, LogStorage, Position, Ready, Snapshot } from '@config-guardian/raft';
+import {
+  type Configuration,
+  type Entry,
+  entrySize,
+  type InitialState,
+  type LogStorage,
+  MemoryStorage,
+  type Position,
+  type Ready,
+  type Snapshot,
+} from '@config-guardian/raft';
 
 const noData = new Uint8Array(0);
 /** The factor by which the log may exceed its limits before it is compacted. */

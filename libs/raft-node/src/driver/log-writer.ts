@@ -2,8 +2,7 @@ import type { Ready, Snapshot, StorageReceipt } from '@config-guardian/raft';
 import type { DurableLog, LogWrite } from '../durable-log';
 import { encodeConfiguration, toLogEntry } from '../entry-codec';
 import type { HardState, LogEntry } from '../wal/record';
-import { totalSize } from './log-cache';
-import type { LogCache } from './log-cache';
+import { type LogCache, totalSize } from './log-cache';
 
 /** Replaces the state with a snapshot from the core. Resolves when that is durable. */
 export type InstallState = (snapshot: Snapshot) => Promise<void>;

@@ -1,5 +1,4 @@
-import { isJoint } from '@config-guardian/raft';
-import type { Entry, MembershipChange, RawNode, RefusalReason } from '@config-guardian/raft';
+import { type Entry, isJoint, type MembershipChange, type RawNode, type RefusalReason } from '@config-guardian/raft';
 import { LogError } from '../replicated-log';
 
 interface PendingChange {

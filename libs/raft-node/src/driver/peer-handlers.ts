@@ -1,7 +1,5 @@
-import { memberId } from '@config-guardian/raft';
-import type { Message } from '@config-guardian/raft';
-import type { PeerIdentity, TransportHandlers } from '../transport/transport';
-import { PeerError } from '../transport/transport';
+import { memberId, type Message } from '@config-guardian/raft';
+import { PeerError, type PeerIdentity, type TransportHandlers } from '../transport/transport';
 import { asPeerError, decodeRequest } from './leader-requests';
 import type { RunningMember } from './running-member';
 

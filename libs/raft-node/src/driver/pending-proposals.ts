@@ -1,5 +1,4 @@
-import type { ProposalResult } from '../replicated-log';
-import { LogError } from '../replicated-log';
+import { LogError, type ProposalResult } from '../replicated-log';
 import type { Entry } from '@config-guardian/raft';
 import { sequenceOf, HEADER_BYTES, originOf, withHeader } from './command-header';
 import type { LogLimits } from './limits';

@@ -1,20 +1,22 @@
-import type { Entry, Position, Proposal, RawNode, RefusalReason } from '@config-guardian/raft';
-import { nodeOf } from '@config-guardian/raft';
+import {
+  type Entry,
+  nodeOf,
+  type Position,
+  type Proposal,
+  type RawNode,
+  type RefusalReason,
+} from '@config-guardian/raft';
 import { backoffMs } from '../backoff';
 import type { Clock } from '../clock';
-import type { ProposalResult } from '../replicated-log';
-import { LogError } from '../replicated-log';
-import type { Transport } from '../transport/transport';
-import { PeerError } from '../transport/transport';
+import { LogError, type ProposalResult } from '../replicated-log';
+import { PeerError, type Transport } from '../transport/transport';
 import { MAX_BATCH_WAIT_MS } from './batch-gate';
 import { HEADER_BYTES, writeTimestamp } from './command-header';
 import { decodeForwarded, decodePosition, encodeForwarded, encodePosition } from './forwarded-proposals';
 import type { LeaderView } from './leader-view';
-import { DEFAULT_TIMEOUT_MS } from './limits';
-import type { LogLimits } from './limits';
+import { DEFAULT_TIMEOUT_MS, type LogLimits } from './limits';
 import type { LogCache } from './log-cache';
-import type { PendingProposal } from './pending-proposals';
-import { mayBeWritten, PendingProposals } from './pending-proposals';
+import { mayBeWritten, type PendingProposal, PendingProposals } from './pending-proposals';
 
 export interface ProposerOptions {
   readonly node: RawNode;

@@ -1,5 +1,12 @@
-import { configuration as noMembers, isLearner, membersOf, nodeOf, votersOf } from '@config-guardian/raft';
-import type { MemberStatus, Status } from '@config-guardian/raft';
+import {
+  configuration as noMembers,
+  isLearner,
+  membersOf,
+  type MemberStatus,
+  nodeOf,
+  type Status,
+  votersOf,
+} from '@config-guardian/raft';
 import type { OpenedLog } from '../durable-log';
 import type { LogMember, LogRole, LogStatus } from '../replicated-log';
 import type { LeaderView } from './leader-view';

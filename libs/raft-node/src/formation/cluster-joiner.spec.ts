@@ -1,12 +1,10 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { PeerIdentity } from '../transport/transport';
-import { PeerError } from '../transport/transport';
+import { PeerError, type PeerIdentity } from '../transport/transport';
 import { FormationError } from './formation';
 import { decodeJson, encodeJson } from './formation-messages';
-import type { JoinRequest } from './cluster-joiner';
-import { ClusterJoiner } from './cluster-joiner';
+import { ClusterJoiner, type JoinRequest } from './cluster-joiner';
 
 const from = {} as PeerIdentity;
 

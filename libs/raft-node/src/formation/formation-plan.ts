@@ -1,5 +1,4 @@
-import { configuration, memberId } from '@config-guardian/raft';
-import type { Configuration, MemberId } from '@config-guardian/raft';
+import { configuration, type Configuration, memberId, type MemberId } from '@config-guardian/raft';
 import { randomUUID } from 'node:crypto';
 import type { LogIdentity } from '../wal/record';
 import { startIndexOf } from './start-index';

@@ -6,8 +6,7 @@ import { eventually } from '../../../../test/support/common/eventually';
 import { PeerError } from '../transport/transport';
 import { Formation, FormationError } from './formation';
 import { decodeJson, encodeJson } from './formation-messages';
-import type { InitialLog } from './formation-plan';
-import { membersOf } from './formation-plan';
+import { type InitialLog, membersOf } from './formation-plan';
 import { startIndexOf } from './start-index';
 
 const ids = ['node-1', 'node-2', 'node-3'];

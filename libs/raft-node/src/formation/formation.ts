@@ -1,13 +1,10 @@
 import { memberId } from '@config-guardian/raft';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { PeerError } from '../transport/transport';
-import type { Transport } from '../transport/transport';
+import { PeerError, type Transport } from '../transport/transport';
 import { DurableFile } from './durable-file';
-import type { FormationStatus } from './formation-messages';
-import { decodeJson, encodeJson, formationMethods } from './formation-messages';
-import type { InitialLog, FormationPlan } from './formation-plan';
-import { initialLogOf, createPlan } from './formation-plan';
+import { decodeJson, encodeJson, formationMethods, type FormationStatus } from './formation-messages';
+import { createPlan, type FormationPlan, type InitialLog, initialLogOf } from './formation-plan';
 
 /** The part of the transport that formation uses. */
 type FormationTransport = Pick<Transport, 'request' | 'setPeers'>;

@@ -1,5 +1,4 @@
-import { memberId } from '@config-guardian/raft';
-import type { MemberId } from '@config-guardian/raft';
+import { memberId, type MemberId } from '@config-guardian/raft';
 import { FRAME } from './frame';
 import type { FrameSocket } from './frame-socket';
 import type { Agreement } from './handshake';

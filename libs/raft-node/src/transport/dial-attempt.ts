@@ -1,22 +1,18 @@
 import type { LookupFunction, Socket } from 'node:net';
-import type { Address } from './address';
-import { parseAddress } from './address';
+import { type Address, parseAddress } from './address';
 import { checkCertificateDates } from './certificate-time';
 import { DialledSession } from './dialled-session';
 import type { FrameSocket } from './frame-socket';
-import type { HandshakeParty } from './handshake';
-import { DiallerHandshake } from './handshake';
+import { DiallerHandshake, type HandshakeParty } from './handshake';
 import type { ConnectionLane } from './hello';
-import type { TransportTls } from './network';
-import { openSocket } from './network';
+import { openSocket, type TransportTls } from './network';
 import type { OpenSockets } from './open-sockets';
 import { ConnectionRejection } from './connection-rejection';
 import { OwnClusterReplaced } from './replaced-cluster';
 import { runHandshake } from './run-handshake';
 import type { TransportCounters } from './transport-counters';
 import type { TransportLimits } from './transport-limits';
-import type { PeerErrorCode, ReplacementNotice } from './transport';
-import { PeerError } from './transport';
+import { PeerError, type PeerErrorCode, type ReplacementNotice } from './transport';
 
 /** The dependencies shared by all outbound connections. */
 export interface DialContext {

@@ -1,5 +1,4 @@
-import { memberId } from '@config-guardian/raft';
-import type { MemberId, Message } from '@config-guardian/raft';
+import { memberId, type MemberId, type Message } from '@config-guardian/raft';
 import { FRAME } from './frame';
 import type { FrameSocket } from './frame-socket';
 import type { Agreement } from './handshake';
@@ -10,8 +9,7 @@ import { controlFrame, readResponse, readFailure, requestFrame } from './request
 import { AuthenticatedConnection } from './authenticated-connection';
 import type { TransportCounters } from './transport-counters';
 import type { TransportLimits } from './transport-limits';
-import type { PeerIdentity } from './transport';
-import { PeerError } from './transport';
+import { PeerError, type PeerIdentity } from './transport';
 
 /** An outbound connection. It sends this node's messages and requests, and receives responses. */
 export class DialledSession {

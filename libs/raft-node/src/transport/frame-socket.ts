@@ -1,6 +1,5 @@
 import type { Socket } from 'node:net';
-import type { OnFrame } from './frame';
-import { FrameReader } from './frame';
+import { FrameReader, type OnFrame } from './frame';
 import { ConnectionRejection } from './connection-rejection';
 import type { TransportCounters } from './transport-counters';
 import { HANDSHAKE_FRAME_BYTES } from './transport-limits';

@@ -1,8 +1,7 @@
 import { anIdentity } from '../../test/test-transport';
 import { ClusterKey } from './cluster-key';
 import { FRAME, FRAME_HEADER_BYTES } from './frame';
-import type { Agreement, Handshake, HandshakeParty } from './handshake';
-import { AcceptorHandshake, DiallerHandshake } from './handshake';
+import { AcceptorHandshake, type Agreement, DiallerHandshake, type Handshake, type HandshakeParty } from './handshake';
 import type { ProtocolRange } from './hello';
 import { RecordVerifier, RECORD_HEADER_BYTES, RecordSigner } from './record-tag';
 

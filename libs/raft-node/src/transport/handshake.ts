@@ -1,12 +1,16 @@
-import { randomBytes } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
-import { memberId } from '@config-guardian/raft';
-import type { MemberId } from '@config-guardian/raft';
-import type { ClusterKey } from './cluster-key';
-import { findMatchingKey, transcriptOf } from './cluster-key';
+import { type KeyObject, randomBytes } from 'node:crypto';
+import { memberId, type MemberId } from '@config-guardian/raft';
+import { type ClusterKey, findMatchingKey, transcriptOf } from './cluster-key';
 import { FRAME, encodeFrame } from './frame';
-import type { ConnectionLane, Hello, ProtocolRange } from './hello';
-import { agreeOnVersion, decodeHello, encodeHello, inSameCluster } from './hello';
+import {
+  agreeOnVersion,
+  type ConnectionLane,
+  decodeHello,
+  encodeHello,
+  type Hello,
+  inSameCluster,
+  type ProtocolRange,
+} from './hello';
 import { ConnectionRejection } from './connection-rejection';
 import { rejectReplacedCluster } from './replaced-cluster';
 import type { PeerIdentity } from './transport';

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { Entry, Message } from '@config-guardian/raft';
-import { configuration } from '@config-guardian/raft';
+import { configuration, type Entry, type Message } from '@config-guardian/raft';
 import { cases } from '../../../../test/support/runner/cases';
 import { decodeMessage, messageFrame } from './message-codec';
 import { ConnectionRejection } from './connection-rejection';

@@ -1,5 +1,13 @@
-import { checkMessage, MalformedMessage } from '@config-guardian/raft';
-import type { AppendMessage, Configuration, Entry, MemberId, Message, SnapshotMessage } from '@config-guardian/raft';
+import {
+  type AppendMessage,
+  checkMessage,
+  type Configuration,
+  type Entry,
+  MalformedMessage,
+  type MemberId,
+  type Message,
+  type SnapshotMessage,
+} from '@config-guardian/raft';
 import { FRAME } from './frame';
 import type { OutgoingFrame } from './outgoing-frame';
 import { ConnectionRejection } from './connection-rejection';

@@ -1,8 +1,5 @@
-import { connect as connectPlain } from 'node:net';
-import type { LookupFunction, Socket } from 'node:net';
-import { connect as connectTls } from 'node:tls';
-import type { ConnectionOptions, TlsOptions } from 'node:tls';
-import { isIP } from 'node:net';
+import { connect as connectPlain, isIP, type LookupFunction, type Socket } from 'node:net';
+import { connect as connectTls, type ConnectionOptions, type TlsOptions } from 'node:tls';
 import type { Address } from './address';
 
 /** PEM strings. Each side verifies the other's certificate against `ca`. The dialler also verifies the host name. */

@@ -1,10 +1,8 @@
 import type { Message } from '@config-guardian/raft';
 import { backoffMs } from '../backoff';
 import type { DialledSession } from './dialled-session';
-import type { DialContext } from './dial-attempt';
-import { DialAttempt } from './dial-attempt';
-import type { Lane, PeerIdentity, RequestOptions } from './transport';
-import { PeerError } from './transport';
+import { DialAttempt, type DialContext } from './dial-attempt';
+import { type Lane, PeerError, type PeerIdentity, type RequestOptions } from './transport';
 
 export interface LinkEvents {
   onPeer(peer: PeerIdentity): void;

@@ -1,9 +1,7 @@
-import type { Message } from '@config-guardian/raft';
-import { nodeOf } from '@config-guardian/raft';
+import { type Message, nodeOf } from '@config-guardian/raft';
 import type { DialContext } from './dial-attempt';
 import { PeerLink } from './peer-link';
-import type { Lane, RequestOptions, TransportHandlers } from './transport';
-import { PeerError } from './transport';
+import { type Lane, PeerError, type RequestOptions, type TransportHandlers } from './transport';
 
 type Links = Readonly<Record<Lane, PeerLink>>;
 

@@ -1,5 +1,4 @@
-import { createCipheriv, createDecipheriv } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
+import { createCipheriv, createDecipheriv, type KeyObject } from 'node:crypto';
 import { FRAME, FRAME_HEADER_BYTES, writeFrameHeader } from './frame';
 import { ConnectionRejection } from './connection-rejection';
 

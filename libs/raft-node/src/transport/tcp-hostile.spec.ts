@@ -1,9 +1,7 @@
-import type { Socket } from 'node:net';
-import { connect, createServer } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
 import { eventually } from '../../../../test/support/common/eventually';
 import { Tap } from '../../test/tap';
-import { anIdentity, aTransport, closeAll, closeAfterTest } from '../../test/test-transport';
-import type { TransportUnderTest } from '../../test/test-transport';
+import { anIdentity, aTransport, closeAfterTest, closeAll, type TransportUnderTest } from '../../test/test-transport';
 import { parseAddress } from './address';
 import { FRAME, encodeFrame } from './frame';
 import type { TransportLimits } from './transport-limits';

@@ -4,30 +4,26 @@ import type { MemberId, Message } from '@config-guardian/raft';
 import { AcceptedSession } from './accepted-session';
 import { parseAddress } from './address';
 import { ClusterKey } from './cluster-key';
-import type { DialContext } from './dial-attempt';
-import { DialAttempt } from './dial-attempt';
+import { DialAttempt, type DialContext } from './dial-attempt';
 import type { FrameSocket } from './frame-socket';
 import type { Agreement, IncompatibilityCheck } from './handshake';
-import type { ProtocolRange } from './hello';
-import { SUPPORTED_VERSIONS } from './hello';
+import { type ProtocolRange, SUPPORTED_VERSIONS } from './hello';
 import { Listener } from './listener';
 import type { TransportTls } from './network';
 import { OpenSockets } from './open-sockets';
 import { withTimeout } from './peer-link';
 import { PeerTable } from './peer-table';
-import type {
-  PeerIdentity,
-  ReplacementNotice,
-  RequestOptions,
-  Transport,
-  TransportHandlers,
-  TransportStats,
+import {
+  PeerError,
+  type PeerIdentity,
+  type ReplacementNotice,
+  type RequestOptions,
+  type Transport,
+  type TransportHandlers,
+  type TransportStats,
 } from './transport';
-import { PeerError } from './transport';
-import type { TransportLog } from './transport-counters';
-import { TransportCounters } from './transport-counters';
-import type { TransportLimits } from './transport-limits';
-import { DEFAULT_TRANSPORT_LIMITS } from './transport-limits';
+import { TransportCounters, type TransportLog } from './transport-counters';
+import { DEFAULT_TRANSPORT_LIMITS, type TransportLimits } from './transport-limits';
 
 export interface TcpTransportOptions {
   /** The `host:port` to listen on. With port 0 the OS chooses a free port, which `address` returns. */

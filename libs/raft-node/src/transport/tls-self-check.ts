@@ -1,8 +1,7 @@
 import { duplexPair } from 'node:stream';
 import { connect, createServer } from 'node:tls';
 import { parseAddress } from './address';
-import type { TransportTls } from './network';
-import { tlsClientOptions, tlsServerOptions } from './network';
+import { tlsClientOptions, tlsServerOptions, type TransportTls } from './network';
 import { describeAcceptFailure, describeConnectFailure } from './tls-failure';
 
 /** The handshake takes milliseconds. This only bounds the wait if neither side reports a result. */

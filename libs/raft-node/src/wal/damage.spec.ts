@@ -1,13 +1,13 @@
 import {
-  aSimulatedLog,
   anEntry,
+  aSimulatedLog,
   DIRECTORY,
   entriesFrom,
   IDENTITY,
-  toComparable,
+  type SimulatedLog,
   SMALL_WAL_OPTIONS,
+  toComparable,
 } from '../../test/wal-fixtures';
-import type { SimulatedLog } from '../../test/wal-fixtures';
 import { SimulatedDisk } from '../disk/simulated-disk';
 import { FRAME_HEADER_BYTES, readFrame } from './frame';
 import { LogDamaged, LogPoisoned } from './log-damage';

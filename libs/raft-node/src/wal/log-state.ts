@@ -1,5 +1,4 @@
-import { LogPositions } from './log-positions';
-import type { FrameLocation } from './log-positions';
+import { type FrameLocation, LogPositions } from './log-positions';
 import type { Configuration, HardState, InstalledSnapshot, LogRecord, SegmentStart, SnapshotMark } from './record';
 import { encodeRecord } from './record-codec';
 

@@ -1,12 +1,10 @@
 import type { FileSystem } from '../disk/file-system';
-import type { Frame } from './frame';
-import { classifyTail, readFrame } from './frame';
+import { classifyTail, type Frame, readFrame } from './frame';
 import { LogDamaged } from './log-damage';
 import { LogState } from './log-state';
 import type { LogIdentity, LogRecord, SegmentStart } from './record';
 import { decodeRecords } from './record-codec';
-import type { Segment } from './segment';
-import { removeDrafts, segmentPath, segmentSequences } from './segment';
+import { removeDrafts, type Segment, segmentPath, segmentSequences } from './segment';
 
 export interface RecoveredLog {
   readonly identity: LogIdentity;

@@ -5,10 +5,8 @@ import { LogState } from './log-state';
 import { PendingBatches, splitBySize } from './pending-batches';
 import type { Configuration, HardState, LogEntry, LogIdentity, LogRecord, SnapshotMark } from './record';
 import { decodeRecords, encodeEntries, encodeRecord } from './record-codec';
-import type { RecoveredLog } from './recovery';
-import { recover } from './recovery';
-import type { Segment } from './segment';
-import { createSegment, removeDrafts, segmentSequences } from './segment';
+import { recover, type RecoveredLog } from './recovery';
+import { createSegment, removeDrafts, type Segment, segmentSequences } from './segment';
 import type { Extent } from './log-positions';
 
 export interface WalOptions {

@@ -1,5 +1,4 @@
-import { configuration, MemoryStorage, RawNode } from '@config-guardian/raft';
-import type { Entry, Message } from '@config-guardian/raft';
+import { configuration, type Entry, MemoryStorage, type Message, RawNode } from '@config-guardian/raft';
 
 /** A small seeded generator (mulberry32). The same seed reproduces the same run. */
 export function seededRandom(seed: number): () => number {

@@ -1,5 +1,4 @@
-import { commands, LabCluster, others, seededRandom } from './lab-cluster';
-import type { BackgroundProposal } from './lab-cluster';
+import { type BackgroundProposal, commands, LabCluster, others, seededRandom } from './lab-cluster';
 
 describe('MIT 6.5840 3C: persistence', () => {
   test('TestPersist13C: all restart, the leader restarts, a follower restarts', () => {

@@ -1,5 +1,4 @@
-import { MemoryStorage } from '@config-guardian/raft';
-import type { MemberChange, Message } from '@config-guardian/raft';
+import { type MemberChange, MemoryStorage, type Message } from '@config-guardian/raft';
 import { entriesText, progressText, stateText } from './describe';
 import type { MemberOptions } from './member';
 import type { ScenarioWorld } from './world';

@@ -1,5 +1,12 @@
-import { RawNode } from '@config-guardian/raft';
-import type { Configuration, Entry, HardState, RaftOptions, Ready, MemoryStorage } from '@config-guardian/raft';
+import {
+  type Configuration,
+  type Entry,
+  type HardState,
+  type MemoryStorage,
+  type RaftOptions,
+  RawNode,
+  type Ready,
+} from '@config-guardian/raft';
 
 export type MemberOptions = Omit<RaftOptions, 'id' | 'storage' | 'random' | 'applied'>;
 

@@ -1,8 +1,6 @@
-import { configuration, MemoryStorage } from '@config-guardian/raft';
-import type { Message, Ready } from '@config-guardian/raft';
+import { configuration, MemoryStorage, type Message, type Ready } from '@config-guardian/raft';
 import { entriesText, messageText, writeText } from './describe';
-import { ScenarioMember } from './member';
-import type { MemberOptions } from './member';
+import { type MemberOptions, ScenarioMember } from './member';
 
 /** All members and the network between them. Every event is reported to `print`. */
 export class ScenarioWorld {

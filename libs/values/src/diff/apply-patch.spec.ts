@@ -1,8 +1,7 @@
 import * as fc from 'fast-check';
 import { jsonText } from '../json/json-text';
 import { parseStored } from '../json/parse-json';
-import { applyPatch } from './apply-patch';
-import type { PatchStep } from './apply-patch';
+import { applyPatch, type PatchStep } from './apply-patch';
 import { diffJson } from './json-diff';
 
 const apply = (document: string, patch: string) => applyPatch(parseStored(document), parseStored(patch) as PatchStep[]);

@@ -2,8 +2,7 @@ import { compareDecimals, decimalOf } from '../json/decimal';
 import { isSameJsonValue } from '../json/json-equality';
 import { pointerOf, tokensOf, valueAt } from '../json/json-pointer';
 import { jsonText, RawNumber } from '../json/json-text';
-import { isJsonArray, isJsonObject, setOwnField } from '../json/json-value';
-import type { JsonValue } from '../json/json-value';
+import { isJsonArray, isJsonObject, type JsonValue, setOwnField } from '../json/json-value';
 
 /** The supported operations of JSON Patch (RFC 6902). */
 export type PatchStep =

@@ -1,5 +1,4 @@
-import type { IndexPair } from './myers-diff';
-import { myersDiff } from './myers-diff';
+import { type IndexPair, myersDiff } from './myers-diff';
 
 export type AlignmentStep = 'keep' | 'change' | 'remove' | 'add';
 

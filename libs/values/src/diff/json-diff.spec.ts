@@ -7,8 +7,7 @@ import { tokensOf, valueAt } from '../json/json-pointer';
 import { jsonText } from '../json/json-text';
 import { parseStored } from '../json/parse-json';
 import type { JsonDiff, PatchOperation } from './json-patch';
-import type { JsonValue } from '../json/json-value';
-import { isJsonArray, setOwnField } from '../json/json-value';
+import { isJsonArray, type JsonValue, setOwnField } from '../json/json-value';
 import { StructuralIds } from './structural-ids';
 
 const diffJson = (from: JsonValue, to: JsonValue, maxBytes = 2 ** 23): JsonDiff => diffWithin(from, to, { maxBytes });

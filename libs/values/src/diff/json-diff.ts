@@ -1,9 +1,7 @@
 import { alignItems } from './item-alignment';
-import { DiffPlan } from './diff-plan';
-import type { Difference, DiffLimits, DiffPath } from './diff-plan';
+import { type Difference, type DiffLimits, type DiffPath, DiffPlan } from './diff-plan';
 import type { Change, JsonDiff, PatchOperation } from './json-patch';
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { isJsonArray, isJsonObject, getOwnField } from '../json/json-value';
+import { getOwnField, isJsonArray, isJsonObject, type JsonObject, type JsonValue } from '../json/json-value';
 import { StructuralIds } from './structural-ids';
 
 /**

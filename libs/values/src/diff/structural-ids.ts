@@ -1,6 +1,5 @@
 import { utf8Length } from './utf8-length';
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { isJsonArray, isJsonObject } from '../json/json-value';
+import { isJsonArray, isJsonObject, type JsonObject, type JsonValue } from '../json/json-value';
 import { jsonText, RawNumber } from '../json/json-text';
 
 /** Assigns the same ID to equal values, regardless of field order. Visits each container once. */

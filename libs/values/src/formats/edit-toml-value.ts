@@ -2,12 +2,10 @@ import type { AST } from 'toml-eslint-parser';
 import { lineEdits } from '../diff/line-diff';
 import { isSameJsonValue } from '../json/json-equality';
 import { jsonText } from '../json/json-text';
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { getOwnField, isJsonArray, isJsonObject } from '../json/json-value';
+import { getOwnField, isJsonArray, isJsonObject, type JsonObject, type JsonValue } from '../json/json-value';
 import { FileFormatError } from './file-format-error';
 import { namesOf, readToml } from './read-toml';
-import type { TomlPath } from './write-toml';
-import { inlineText, keyText, valueText } from './write-toml';
+import { inlineText, keyText, type TomlPath, valueText } from './write-toml';
 
 /** A value in the file, and the value that it should become. */
 export interface ValueChange<Value extends JsonValue = JsonValue> {

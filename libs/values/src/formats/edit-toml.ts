@@ -1,13 +1,10 @@
 import type { AST } from 'toml-eslint-parser';
 import { isSameJsonValue } from '../json/json-equality';
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { getOwnField, isJsonArray, isJsonObject } from '../json/json-value';
-import type { ValueChange } from './edit-toml-value';
-import { editValue, pairItems } from './edit-toml-value';
+import { getOwnField, isJsonArray, isJsonObject, type JsonObject, type JsonValue } from '../json/json-value';
+import { editValue, pairItems, type ValueChange } from './edit-toml-value';
 import { FileFormatError } from './file-format-error';
 import { namesOf, parseToml, valueOfDocument } from './read-toml';
-import type { TomlPath } from './write-toml';
-import { isTableArray, keyText, needsHeader, sectionsText, valueText } from './write-toml';
+import { isTableArray, keyText, needsHeader, sectionsText, type TomlPath, valueText } from './write-toml';
 
 /** The statements that define a value. Those of a table can be spread over the whole file. */
 interface Definition {

@@ -1,7 +1,6 @@
 // A .env or .properties file cannot hold a secret reference, so the absence of one from such a file never removes it.
 import { tokensOf } from '../json/json-pointer';
-import type { JsonValue } from '../json/json-value';
-import { isJsonObject } from '../json/json-value';
+import { isJsonObject, type JsonValue } from '../json/json-value';
 import { findSecretReferences } from '../json/secret-references';
 
 /** Returns the names of the top-level fields that are or contain a reference, or a template with a secret. */

@@ -1,7 +1,6 @@
 // The TOML parser passes all characters of a string as the arguments of one call, which overflows the stack at about
 // 100,000. This module hides long strings from it behind placeholders, and decodes them in chunks.
-import type { AST } from 'toml-eslint-parser';
-import { ParseError, parseTOML, traverseNodes } from 'toml-eslint-parser';
+import { type AST, ParseError, parseTOML, traverseNodes } from 'toml-eslint-parser';
 
 const maxLiteralLength = 10_000;
 

@@ -1,9 +1,7 @@
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { setOwnField } from '../json/json-value';
+import { type JsonObject, type JsonValue, setOwnField } from '../json/json-value';
 import { specialSpaceInValue } from '../text/special-spaces';
 import { expandReferences, referencedNames } from './env-references';
-import type { FileWarning } from './file-format-error';
-import { FileFormatError } from './file-format-error';
+import { FileFormatError, type FileWarning } from './file-format-error';
 import { rejectProfileDocuments } from './profile-documents';
 
 /** One NAME=value line. `offset` and `end` delimit the whole line. */

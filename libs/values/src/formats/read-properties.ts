@@ -1,11 +1,9 @@
 /// <reference lib="es2024.string" />
-import type { JsonObject } from '../json/json-value';
-import { setOwnField } from '../json/json-value';
+import { type JsonObject, setOwnField } from '../json/json-value';
 import { describeMavenPlaceholder, findMavenPlaceholder } from '../text/maven-placeholder';
 import { shorten } from '../text/shorten';
 import { specialSpaceInName } from '../text/special-spaces';
-import type { FileWarning } from './file-format-error';
-import { FileFormatError } from './file-format-error';
+import { FileFormatError, type FileWarning } from './file-format-error';
 import { rejectProfileDocuments } from './profile-documents';
 
 /** One property, which may continue over several lines. */

@@ -1,7 +1,5 @@
-import type { AST } from 'toml-eslint-parser';
-import { ParseError } from 'toml-eslint-parser';
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { getOwnField, setOwnField } from '../json/json-value';
+import { type AST, ParseError } from 'toml-eslint-parser';
+import { getOwnField, type JsonObject, type JsonValue, setOwnField } from '../json/json-value';
 import { parseStored } from '../json/parse-json';
 import { formatCodePoint } from '../json/syntax-hints';
 import { FileFormatError } from './file-format-error';

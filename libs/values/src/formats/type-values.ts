@@ -1,7 +1,6 @@
 // In .env and .properties files every value is a string. These functions give the values their types.
 import { tokensOf } from '../json/json-pointer';
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { getOwnField, isJsonObject, setOwnField } from '../json/json-value';
+import { getOwnField, isJsonObject, type JsonObject, type JsonValue, setOwnField } from '../json/json-value';
 import { parseStored } from '../json/parse-json';
 import { scalarToString } from '../json/scalar-text';
 

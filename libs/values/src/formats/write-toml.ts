@@ -1,7 +1,6 @@
 import { pointerOf } from '../json/json-pointer';
 import { jsonText } from '../json/json-text';
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { isJsonArray, isJsonObject } from '../json/json-value';
+import { isJsonArray, isJsonObject, type JsonObject, type JsonValue } from '../json/json-value';
 import { referencedSecretName } from '../json/secret-references';
 import { templateText } from '../json/templates';
 import { FileFormatError } from './file-format-error';

@@ -1,10 +1,8 @@
 // The SDK's package must be self-contained, so the parser and the rule live there.
-import { parseFlag } from '../../../client/src/common/flag';
-import type { Flag } from '../../../client/src/common/flag';
+import { type Flag, parseFlag } from '../../../client/src/common/flag';
 import { shorten } from '../text/shorten';
 import { jsonText } from './json-text';
-import { isJsonObject } from './json-value';
-import type { JsonObject, JsonValue } from './json-value';
+import { isJsonObject, type JsonObject, type JsonValue } from './json-value';
 
 export { isPercent, parseFlagPath } from '../../../client/src/common/flag';
 export type { Flag };

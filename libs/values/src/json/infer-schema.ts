@@ -1,6 +1,5 @@
 import { flagSchema, hasFlagMarker, targetedFlagOf } from './flags';
-import type { JsonObject, JsonValue } from './json-value';
-import { isJsonArray, isJsonObject } from './json-value';
+import { isJsonArray, isJsonObject, type JsonObject, type JsonValue } from './json-value';
 import { isSecretOrTemplate } from './secret-references';
 
 /**

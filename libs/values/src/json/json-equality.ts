@@ -1,6 +1,5 @@
 import { jsonText, RawNumber } from './json-text';
-import type { JsonValue } from './json-value';
-import { getOwnField, isJsonArray, isJsonObject } from './json-value';
+import { getOwnField, isJsonArray, isJsonObject, type JsonValue } from './json-value';
 
 function hasSameText(a: JsonValue, b: JsonValue): boolean {
   if (typeof a !== 'object' && typeof b !== 'object') return a === b;

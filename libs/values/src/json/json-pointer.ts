@@ -1,5 +1,4 @@
-import type { JsonValue } from './json-value';
-import { isJsonArray, isJsonObject, getOwnField } from './json-value';
+import { getOwnField, isJsonArray, isJsonObject, type JsonValue } from './json-value';
 
 /** JSON Pointer, RFC 6901. */
 export function appendToken(pointer: string, token: string | number): string {

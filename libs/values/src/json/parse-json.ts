@@ -1,10 +1,15 @@
 /// <reference lib="es2024.string" />
-import { locateProblems, MalformedJson, assertValidSyntax } from './json-scanner';
-import type { JsonProblem } from './json-scanner';
+import { assertValidSyntax, type JsonProblem, locateProblems, MalformedJson } from './json-scanner';
 import type { JsonObject, JsonValue } from './json-value';
 import { RawNumber } from './json-text';
-import type { NumberRange } from './raw-numbers';
-import { endOfNumber, endOfString, needsRawNumber, findRawNumbers, replaceNumbers } from './raw-numbers';
+import {
+  endOfNumber,
+  endOfString,
+  findRawNumbers,
+  needsRawNumber,
+  type NumberRange,
+  replaceNumbers,
+} from './raw-numbers';
 
 export interface ParseLimits {
   /** The maximum nesting depth: `[[1]]` has two levels. */

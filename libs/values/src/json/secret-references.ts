@@ -1,6 +1,5 @@
 import { appendToken, tokensOf, valueAt } from './json-pointer';
-import type { JsonValue } from './json-value';
-import { isJsonArray, isJsonObject } from './json-value';
+import { isJsonArray, isJsonObject, type JsonValue } from './json-value';
 import { parseTemplate, templateText } from './templates';
 
 /** The name in a `{"$secret": "name"}` reference, which must have no other fields. Undefined for any other value. */

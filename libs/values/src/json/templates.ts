@@ -1,5 +1,4 @@
-import type { JsonValue } from './json-value';
-import { isJsonObject } from './json-value';
+import { isJsonObject, type JsonValue } from './json-value';
 
 /** The text of a `{"$template": "..."}`, which must have no other fields. Undefined for any other value. */
 export function templateText(value: JsonValue | undefined): string | undefined {

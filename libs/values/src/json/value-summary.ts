@@ -1,8 +1,7 @@
 import { truncate } from '../text/excerpts';
 import { describeAudience, targetedFlagOf } from './flags';
 import { jsonText } from './json-text';
-import { isJsonArray, isJsonObject } from './json-value';
-import type { JsonValue } from './json-value';
+import { isJsonArray, isJsonObject, type JsonValue } from './json-value';
 import { referencedSecretName } from './secret-references';
 import { textOf } from './templates';
 

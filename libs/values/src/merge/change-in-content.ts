@@ -2,8 +2,7 @@
 // several lines is merged by lines, and any other value by fields.
 import { isSameJsonValue } from '../json/json-equality';
 import type { JsonValue } from '../json/json-value';
-import { mergeDocuments } from './merge-documents';
-import type { MaybeJson } from './merge-documents';
+import { type MaybeJson, mergeDocuments } from './merge-documents';
 import { mergeTextContents } from './merge-lines';
 
 /** A config's content before and after a change. Undefined means that the config does not exist. */

@@ -2,13 +2,10 @@ import { alignItems } from '../diff/item-alignment';
 import { StructuralIds } from '../diff/structural-ids';
 import { isSameJsonValue } from '../json/json-equality';
 import { appendToken, tokensOf } from '../json/json-pointer';
-import { getOwnField, isJsonArray, isJsonObject, setOwnField } from '../json/json-value';
-import type { JsonValue } from '../json/json-value';
+import { getOwnField, isJsonArray, isJsonObject, type JsonValue, setOwnField } from '../json/json-value';
 import { textOf } from '../json/templates';
-import { applyLineInverse, combineLineInverses, rangesOf, TextWrite } from './line-inverse';
-import type { LineInverse } from './line-inverse';
-import { fieldOf, hasFields, mergeBaseOf, mergeDocuments } from './merge-documents';
-import type { MaybeJson } from './merge-documents';
+import { applyLineInverse, combineLineInverses, type LineInverse, rangesOf, TextWrite } from './line-inverse';
+import { fieldOf, hasFields, type MaybeJson, mergeBaseOf, mergeDocuments } from './merge-documents';
 import { areSameKindOfText, mergesByLines } from './text-values';
 
 /**

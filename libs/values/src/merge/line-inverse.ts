@@ -8,9 +8,9 @@ import {
   maxEdits,
   moveEdit,
   nextLine,
+  type TextEdit,
   textEdits,
 } from '../diff/text-edits';
-import type { TextEdit } from '../diff/text-edits';
 import type { JsonValue } from '../json/json-value';
 import { textOf } from '../json/templates';
 import type { MaybeJson } from './merge-documents';

@@ -3,8 +3,7 @@ import { cases } from '../../../../test/support/runner/cases';
 import { jsonText } from '../json/json-text';
 import type { JsonObject, JsonValue } from '../json/json-value';
 import { parseStored } from '../json/parse-json';
-import type { MaybeJson } from './merge-documents';
-import { mergeDocuments, overridesIn } from './merge-documents';
+import { type MaybeJson, mergeDocuments, overridesIn } from './merge-documents';
 
 const merge = (base: string, parent: string, derived: string) => {
   const { content, conflicts, agreed } = mergeDocuments({

@@ -1,6 +1,5 @@
 import { appendToken } from '../json/json-pointer';
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { isJsonObject, getOwnField, setOwnField } from '../json/json-value';
+import { getOwnField, isJsonObject, type JsonObject, type JsonValue, setOwnField } from '../json/json-value';
 import { referencedSecretName } from '../json/secret-references';
 import { templateText } from '../json/templates';
 import { StructuralIds } from '../diff/structural-ids';

@@ -1,5 +1,4 @@
-import { lineEdits, splitLines } from '../diff/line-diff';
-import type { LineEdit } from '../diff/line-diff';
+import { type LineEdit, lineEdits, splitLines } from '../diff/line-diff';
 import type { JsonValue } from '../json/json-value';
 import { textOf } from '../json/templates';
 import { linesPath } from './line-inverse';

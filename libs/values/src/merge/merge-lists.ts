@@ -1,7 +1,6 @@
 import { alignItems } from '../diff/item-alignment';
 import { StructuralIds } from '../diff/structural-ids';
-import { isJsonArray, isJsonObject } from '../json/json-value';
-import type { JsonObject } from '../json/json-value';
+import { isJsonArray, isJsonObject, type JsonObject } from '../json/json-value';
 import type { MaybeJson, MergeSides } from './merge-documents';
 
 /** An entry that both sides changed. */

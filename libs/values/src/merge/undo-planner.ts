@@ -2,11 +2,9 @@
 // if the contents are large.
 import { countLines } from '../diff/text-edits';
 import { maxQuotedLength, shorten } from '../text/shorten';
-import { applyInverse, applyInverses, followBase, inverseOf, leavesOf, rebaseInverse } from './inverse';
-import type { Inverse } from './inverse';
+import { applyInverse, applyInverses, followBase, type Inverse, inverseOf, leavesOf, rebaseInverse } from './inverse';
 import type { MaybeJson } from './merge-documents';
-import { parseContent, parseInverse, serializeOrNull } from './stored-values';
-import type { OriginalValues } from './stored-values';
+import { type OriginalValues, parseContent, parseInverse, serializeOrNull } from './stored-values';
 import { textOf } from '../json/templates';
 
 /** A config at one version. `content` is canonical JSON. It is null, like `schemaId`, if the config does not exist. */

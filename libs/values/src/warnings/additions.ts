@@ -2,8 +2,7 @@
 // proportion to their size, however long the paths are.
 import { StructuralIds } from '../diff/structural-ids';
 import { appendToken } from '../json/json-pointer';
-import { getOwnField, isJsonArray, isJsonObject } from '../json/json-value';
-import type { JsonObject, JsonValue } from '../json/json-value';
+import { getOwnField, isJsonArray, isJsonObject, type JsonObject, type JsonValue } from '../json/json-value';
 import { scalarToString } from '../json/scalar-text';
 import { isSecretOrTemplate } from '../json/secret-references';
 import type { MaybeJson } from '../merge/merge-documents';

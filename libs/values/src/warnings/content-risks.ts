@@ -1,17 +1,14 @@
 // The risks that follow from a config's content before and after a write.
 import { appendToken } from '../json/json-pointer';
-import { getOwnField, isJsonArray, isJsonObject } from '../json/json-value';
-import type { JsonValue } from '../json/json-value';
+import { getOwnField, isJsonArray, isJsonObject, type JsonValue } from '../json/json-value';
 import { findSecretReferences } from '../json/secret-references';
 import { textOf, templateText } from '../json/templates';
 import type { MaybeJson } from '../merge/merge-documents';
 import { shorten } from '../text/shorten';
-import { findReplacedReferences, unresolvedMarkerOf } from './replaced-references';
-import type { ReplacedReference } from './replaced-references';
+import { findReplacedReferences, type ReplacedReference, unresolvedMarkerOf } from './replaced-references';
 import type { ContentWrite } from './content-write';
 import { findShrinking } from './shrinking';
-import { createWarning, formatConfigPath, maxWarningsPerCode } from './warning';
-import type { Warning } from './warning';
+import { createWarning, formatConfigPath, maxWarningsPerCode, type Warning } from './warning';
 
 function isEmpty(value: JsonValue): boolean {
   if (value === null || textOf(value)?.trim() === '') return true;

@@ -2,14 +2,12 @@
 import { flagFormatAdvice, hasFlagMarker, targetedFlagOf } from '../json/flags';
 import { appendToken, valueAt } from '../json/json-pointer';
 import { jsonText } from '../json/json-text';
-import { isJsonArray, isJsonObject } from '../json/json-value';
-import type { JsonValue } from '../json/json-value';
+import { isJsonArray, isJsonObject, type JsonValue } from '../json/json-value';
 import { findSecretReferences } from '../json/secret-references';
 import type { MaybeJson } from '../merge/merge-documents';
 import { hasOuterWhitespace } from '../text/outer-whitespace';
 import type { ContentWrite } from './content-write';
-import { createWarning, formatConfigPath, maxWarningsPerCode } from './warning';
-import type { Warning } from './warning';
+import { createWarning, formatConfigPath, maxWarningsPerCode, type Warning } from './warning';
 
 /** A `$flag` object, and the value that its path had before the write. */
 interface WrittenFlag {

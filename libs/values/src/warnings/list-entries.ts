@@ -1,7 +1,6 @@
 // Recognizes the entries of a list after an edit, wherever they have moved. A diff aligns entries by their order instead.
 import type { StructuralIds } from '../diff/structural-ids';
-import { isJsonArray, isJsonObject } from '../json/json-value';
-import type { JsonValue } from '../json/json-value';
+import { isJsonArray, isJsonObject, type JsonValue } from '../json/json-value';
 import { isSecretOrTemplate } from '../json/secret-references';
 
 /** An added entry has no `oldIndex`, and a removed one no `newIndex`. */

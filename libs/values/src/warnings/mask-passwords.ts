@@ -3,8 +3,7 @@
 // two different passwords have the same mask.
 import type { LineHunk } from '../diff/line-diff';
 import { tokensOf } from '../json/json-pointer';
-import { isJsonArray, isJsonObject } from '../json/json-value';
-import type { JsonValue } from '../json/json-value';
+import { isJsonArray, isJsonObject, type JsonValue } from '../json/json-value';
 import { scalarToString } from '../json/scalar-text';
 import { isSecretOrTemplate } from '../json/secret-references';
 import { isCredentialVariable, isPasswordName, looksLikePassword, vendorSecret } from './password-patterns';

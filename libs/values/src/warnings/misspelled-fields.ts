@@ -1,10 +1,8 @@
 // Points out a new field that is named almost like a sibling, because most schemas accept unknown fields.
 import { spellingDistance } from '../text/spelling-distance';
-import { findAdditions } from './additions';
-import type { NewField } from './additions';
+import { findAdditions, type NewField } from './additions';
 import type { ContentWrite } from './content-write';
-import { createWarning, formatConfigPath } from './warning';
-import type { Warning } from './warning';
+import { createWarning, formatConfigPath, type Warning } from './warning';
 
 /** Each new field is compared with all of its siblings. */
 const maxCheckedFields = 20;

@@ -3,8 +3,7 @@
 import { StructuralIds } from '../diff/structural-ids';
 import { isSameJsonValue } from '../json/json-equality';
 import { appendToken, tokensOf } from '../json/json-pointer';
-import { getOwnField, isJsonArray, isJsonObject } from '../json/json-value';
-import type { JsonValue } from '../json/json-value';
+import { getOwnField, isJsonArray, isJsonObject, type JsonValue } from '../json/json-value';
 import { findSecretReferences, isSecretOrTemplate } from '../json/secret-references';
 import type { MaybeJson } from '../merge/merge-documents';
 import { matchEntries } from './list-entries';

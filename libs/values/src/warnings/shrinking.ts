@@ -1,12 +1,10 @@
 // Finds the loss of over half of a config, or of one of its objects, lists or texts, as when a file is cut off.
 import { appendToken } from '../json/json-pointer';
-import { getOwnField, isJsonArray, isJsonObject } from '../json/json-value';
-import type { JsonValue } from '../json/json-value';
+import { getOwnField, isJsonArray, isJsonObject, type JsonValue } from '../json/json-value';
 import { isSecretOrTemplate } from '../json/secret-references';
 import { textOf } from '../json/templates';
 import type { ContentWrite } from './content-write';
-import { createWarning, formatConfigPath } from './warning';
-import type { Warning } from './warning';
+import { createWarning, formatConfigPath, type Warning } from './warning';
 
 /** Smaller objects, lists and texts often halve on purpose. */
 const minSize = 10;

@@ -2,12 +2,17 @@
 import type { JsonValue } from '../json/json-value';
 import { scalarToString } from '../json/scalar-text';
 import { isSecretOrTemplate, placeholderNames } from '../json/secret-references';
-import { findAdditions } from './additions';
-import type { NewValue } from './additions';
+import { findAdditions, type NewValue } from './additions';
 import type { ContentWrite } from './content-write';
 import { isPasswordLabel, looksLikePassword, mayHoldPassword } from './password-patterns';
-import { capWarnings, createWarning, formatConfigPath, maxWarningsPerCode } from './warning';
-import type { Warning, WarningCode } from './warning';
+import {
+  capWarnings,
+  createWarning,
+  formatConfigPath,
+  maxWarningsPerCode,
+  type Warning,
+  type WarningCode,
+} from './warning';
 
 /** Spring Cloud Config Server decrypts such values. A client can do so too, so only new ones are a risk. */
 const isCipher = ({ text }: NewValue): boolean => text.startsWith('{cipher}');

@@ -1,9 +1,18 @@
-import type { AliasEvent, Event, MappingEvent, ScalarEvent, SequenceEvent } from 'js-yaml';
-import { EVENT_ID, getScalarValue, parseEvents, SCALAR_STYLE, YAMLException } from 'js-yaml';
+import {
+  type AliasEvent,
+  type Event,
+  EVENT_ID,
+  getScalarValue,
+  type MappingEvent,
+  parseEvents,
+  SCALAR_STYLE,
+  type ScalarEvent,
+  type SequenceEvent,
+  YAMLException,
+} from 'js-yaml';
 import { maxFileDepth, tooDeepMessage } from '../formats/file-limits';
 import { jsonText } from '../json/json-text';
-import type { JsonObject, JsonValue } from '../json/json-value';
-import { isJsonArray, isJsonObject, setOwnField } from '../json/json-value';
+import { isJsonArray, isJsonObject, type JsonObject, type JsonValue, setOwnField } from '../json/json-value';
 import { yamlErrorAt, toYamlError } from './explain-error';
 import { indentFlows } from './indent-flows';
 import { AmbiguousScalar, keyOfPlain, valueOfPlain, valueOfTagged } from './plain-scalar';

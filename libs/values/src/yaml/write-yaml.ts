@@ -1,5 +1,4 @@
-import { defineScalarTag, dump, DUMP_SCHEMA, NOT_RESOLVED, SCALAR_STYLE, visit } from 'js-yaml';
-import type { Document } from 'js-yaml';
+import { defineScalarTag, type Document, dump, DUMP_SCHEMA, NOT_RESOLVED, SCALAR_STYLE, visit } from 'js-yaml';
 import { RawNumber } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
 import { isPortableNumber, isPortableString } from './plain-scalar';

@@ -1,5 +1,4 @@
-import type { Event } from 'js-yaml';
-import { parseEvents, YAMLException } from 'js-yaml';
+import { type Event, parseEvents, YAMLException } from 'js-yaml';
 import { maxFileDepth } from '../formats/file-limits';
 import { toYamlError } from './explain-error';
 import { indentFlows } from './indent-flows';

@@ -13,8 +13,7 @@ import { ProcessTree } from '../../../../apps/cli/src/processes/process-tree';
 import { appName, configKeys } from '../../world';
 import type { Intercept } from '../system/node-runtime';
 import type { VirtualProcess } from '../system/scheduler';
-import { ChildService } from './child-service';
-import type { Page } from './child-service';
+import { ChildService, type Page } from './child-service';
 import type { Host, Program } from './service';
 
 /** The time that Node needs to load `cg`. */

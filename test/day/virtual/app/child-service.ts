@@ -4,8 +4,7 @@ import type { Effect } from '../../world';
 import type { VirtualProcess } from '../system/scheduler';
 import { CountedWorker } from './counted-worker';
 import { RequestCounter } from './request-counter';
-import { drawShutdownMs, toValues } from './service';
-import type { Host, Values } from './service';
+import { drawShutdownMs, type Host, toValues, type Values } from './service';
 import { WorkerPool } from './worker-pool';
 
 /** The share of a start that passes before a pool forks its workers. */

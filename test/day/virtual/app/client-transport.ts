@@ -3,16 +3,14 @@ import { EventEmitter } from 'node:events';
 import { release } from '../../../../libs/client/src/common/release';
 import {
   NodeConnectionError,
+  type NodeRequest,
   NodeRequests,
   NodeResponseError,
   userAgentPrefix,
 } from '../../../../libs/client/src/http/node-requests';
-import type { NodeRequest } from '../../../../libs/client/src/http/node-requests';
 import type { VirtualCluster } from '../cluster/virtual-cluster';
-import { sendRequest } from '../system/network';
-import type { Headers, HttpRequest, HttpResponse } from '../system/network';
-import { abortListenersOf } from '../system/node-runtime';
-import type { Intercept } from '../system/node-runtime';
+import { type Headers, type HttpRequest, type HttpResponse, sendRequest } from '../system/network';
+import { abortListenersOf, type Intercept } from '../system/node-runtime';
 import type { VirtualProcess } from '../system/scheduler';
 
 /** How the SDK of another language differs from the Node client on the wire. */

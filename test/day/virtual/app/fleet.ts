@@ -1,8 +1,6 @@
-import { appName } from '../../world';
-import type { Sicken } from '../../world';
+import { appName, type Sicken } from '../../world';
 import type { VirtualProcess } from '../system/scheduler';
-import { Instance } from './instance';
-import type { Environment } from './instance';
+import { type Environment, Instance } from './instance';
 
 const pollIntervalMs = 250;
 

@@ -1,5 +1,13 @@
-import { requestIntervalMs, supervisorDelayMs } from '../../world';
-import type { FailureCause, InstanceEvent, Plan, Probe, ServedRequest, SetupName } from '../../world';
+import {
+  type FailureCause,
+  type InstanceEvent,
+  type Plan,
+  type Probe,
+  requestIntervalMs,
+  type ServedRequest,
+  type SetupName,
+  supervisorDelayMs,
+} from '../../world';
 import type { Scheduler, Timer, VirtualProcess } from '../system/scheduler';
 import { AgentProgram } from './agent-program';
 import { CrashBackOff } from './crash-back-off';

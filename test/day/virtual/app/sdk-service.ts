@@ -1,13 +1,10 @@
 // A service that gets its values from an SDK in its own process.
-import { connectWithRuntime, systemRuntime } from '../../../../libs/client/src/connect';
-import type { ExternalService } from '../../../../libs/client/src/connect';
+import { connectWithRuntime, type ExternalService, systemRuntime } from '../../../../libs/client/src/connect';
 import type { LiveConfigs } from '../../../../libs/client/src/live-configs';
-import { configKeys } from '../../world';
-import type { ConfigKey, ConfigValue } from '../../world';
+import { type ConfigKey, configKeys, type ConfigValue } from '../../world';
 import type { VirtualProcess } from '../system/scheduler';
 import { RequestCounter } from './request-counter';
-import { connectOptionsOf, drawShutdownMs, toValues } from './service';
-import type { Host, Program, Values } from './service';
+import { connectOptionsOf, drawShutdownMs, type Host, type Program, toValues, type Values } from './service';
 
 export type Configs = LiveConfigs<Record<ConfigKey, ConfigValue>>;
 

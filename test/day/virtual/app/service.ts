@@ -1,6 +1,14 @@
 // The parts that the services of all set-ups share.
-import { appName, configKeys } from '../../world';
-import type { ConfigValue, Edits, Effect, InstanceEvent, Plan, Probe } from '../../world';
+import {
+  appName,
+  configKeys,
+  type ConfigValue,
+  type Edits,
+  type Effect,
+  type InstanceEvent,
+  type Plan,
+  type Probe,
+} from '../../world';
 import type { Scheduler, VirtualProcess } from '../system/scheduler';
 
 /** The values that a service runs with. */

@@ -3,8 +3,7 @@ import type { ExternalService, ServiceClient, TurnResponse } from '../../../../l
 import { configKeys } from '../../world';
 import { dialects, userAgentOf } from './client-transport';
 import type { RequestCounter } from './request-counter';
-import { connectSdk, SdkService } from './sdk-service';
-import type { Configs } from './sdk-service';
+import { type Configs, connectSdk, SdkService } from './sdk-service';
 import type { Host } from './service';
 
 const pollIntervalMs = 200;

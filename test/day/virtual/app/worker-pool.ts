@@ -2,8 +2,7 @@
 import type { VirtualProcess } from '../system/scheduler';
 import { dialects, userAgentOf } from './client-transport';
 import { RequestCounter } from './request-counter';
-import { connectSdk } from './sdk-service';
-import type { Configs } from './sdk-service';
+import { type Configs, connectSdk } from './sdk-service';
 import type { Host } from './service';
 
 const workerCount = 2;

@@ -1,6 +1,5 @@
 // Calls the server's controllers by their route metadata, in place of Express and Nest.
-import { RequestMethod } from '@nestjs/common';
-import type { ArgumentMetadata, PipeTransform, Type } from '@nestjs/common';
+import { type ArgumentMetadata, type PipeTransform, RequestMethod, type Type } from '@nestjs/common';
 import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum';
 import type { RequestContext } from '../../../../apps/server/src/common/http/request-context';
 import { StrictValidationPipe } from '../../../../apps/server/src/common/http/validation/strict-validation.pipe';

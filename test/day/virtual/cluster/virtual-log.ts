@@ -1,7 +1,6 @@
 import { createRegistry } from '../../../../apps/server/src/node/app/features';
 import { newestClusterVersion } from '../../../../apps/server/src/common/release';
-import { StateMachine } from '../../../../apps/server/src/storage/consensus/state-machine';
-import type { AppliedEntry } from '../../../../apps/server/src/storage/consensus/state-machine';
+import { type AppliedEntry, StateMachine } from '../../../../apps/server/src/storage/consensus/state-machine';
 import type { CommittedEntry } from '../../../../libs/raft-node/src/replicated-log';
 import type { Scheduler } from '../system/scheduler';
 import { HistoryTables } from './history-tables';

@@ -30,11 +30,9 @@ import type { VirtualProcess } from '../system/scheduler';
 import { Container, listModules, providersOf, tokenOf } from './container';
 import { Peers } from './peers';
 import { Replica } from './replica';
-import { listRoutes } from './routes';
-import type { Route } from './routes';
+import { listRoutes, type Route } from './routes';
 import { createHistory } from './virtual-history';
-import { registry } from './virtual-log';
-import type { VirtualLog } from './virtual-log';
+import { registry, type VirtualLog } from './virtual-log';
 
 /** All providers of these modules run. Those of the other modules are created when something needs them. */
 const judgingModules = [InstancesModule, TurnsModule, RolloutsModule, ChangeHealthModule];

@@ -3,8 +3,7 @@ import crypto from 'node:crypto';
 import timers from 'node:timers/promises';
 import { systemRuntime } from '../../../../libs/client/src/connect';
 import type { Replacements } from './replacements';
-import { Timer } from './scheduler';
-import type { Scheduler, VirtualProcess } from './scheduler';
+import { type Scheduler, Timer, type VirtualProcess } from './scheduler';
 
 type Call = (...parameters: never[]) => unknown;
 

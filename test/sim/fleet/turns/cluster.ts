@@ -11,13 +11,14 @@ import {
 import { HolderWatch } from '../../../../apps/server/src/safety/turns/rule/holder-watch';
 import type { ListedInstance } from '../../../../apps/server/src/safety/instances/connections.rules';
 import { recordGoodbye, recordResult } from '../../../../apps/server/src/safety/turns/rule/result.rules';
-import { noTurns, withoutReleased } from '../../../../apps/server/src/safety/turns/rule/turn.rules';
-import type {
-  AppTurns,
-  Change,
-  Client,
-  ClientName,
-  CurrentValues,
+import {
+  type AppTurns,
+  type Change,
+  type Client,
+  type ClientName,
+  type CurrentValues,
+  noTurns,
+  withoutReleased,
 } from '../../../../apps/server/src/safety/turns/rule/turn.rules';
 import type { Clock } from '../../../../libs/client/src/common/clock';
 import type { Random } from '../../random';

@@ -1,9 +1,6 @@
-import { score } from '../goals';
-import type { Goal } from '../goals';
-import { isBad, isStaged } from './scenario';
-import type { TurnScenario } from './scenario';
-import { simulateTurns } from './simulation';
-import type { TurnResult } from './simulation';
+import { type Goal, score } from '../goals';
+import { isBad, isStaged, type TurnScenario } from './scenario';
+import { simulateTurns, type TurnResult } from './simulation';
 
 type TurnGoal = Goal<TurnResult>;
 

@@ -5,8 +5,7 @@ import type { ObservedProcess, Role } from '../../../../apps/server/src/safety/j
 import type { ListedInstance } from '../../../../apps/server/src/safety/instances/connections.rules';
 import type { Clock } from '../../../../libs/client/src/common/clock';
 import type { Random } from '../../random';
-import { rolloutId } from './cluster';
-import type { Cluster, Snapshot } from './cluster';
+import { type Cluster, rolloutId, type Snapshot } from './cluster';
 import type { TurnScenario } from './scenario';
 
 export interface World {

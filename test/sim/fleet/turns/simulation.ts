@@ -11,10 +11,8 @@ import { EventQueue } from '../../event-queue';
 import { Random } from '../../random';
 import { logUniform, minute } from '../noise';
 import { Cluster, rolloutId } from './cluster';
-import { breaksStart, Instance } from './instance';
-import type { World } from './instance';
-import { isBad, isStaged } from './scenario';
-import type { TurnScenario } from './scenario';
+import { breaksStart, Instance, type World } from './instance';
+import { isBad, isStaged, type TurnScenario } from './scenario';
 
 export interface TurnResult {
   readonly scenario: TurnScenario;

@@ -1,10 +1,7 @@
 import { groupBy } from '../../../../apps/server/src/common/group-by';
-import { score } from '../goals';
-import type { Goal } from '../goals';
-import { faults } from './scenario';
-import type { Kind, UnstagedScenario } from './scenario';
-import { openingDelayMs, simulateUnstaged } from './simulation';
-import type { UnstagedResult } from './simulation';
+import { type Goal, score } from '../goals';
+import { faults, type Kind, type UnstagedScenario } from './scenario';
+import { openingDelayMs, simulateUnstaged, type UnstagedResult } from './simulation';
 
 type UnstagedGoal = Goal<UnstagedResult>;
 

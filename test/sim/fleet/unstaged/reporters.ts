@@ -2,8 +2,12 @@ import type {
   WatchedProcess,
   WindowReport,
 } from '../../../../apps/server/src/safety/change-health/rule/evidence.rules';
-import { counterPeriods, watchMs } from '../../../../apps/server/src/safety/change-health/rule/window.rules';
-import type { HealthWindow, NotedChange } from '../../../../apps/server/src/safety/change-health/rule/window.rules';
+import {
+  counterPeriods,
+  type HealthWindow,
+  type NotedChange,
+  watchMs,
+} from '../../../../apps/server/src/safety/change-health/rule/window.rules';
 import {
   placeLimitsOf,
   selectReporters,

@@ -1,18 +1,13 @@
 // Publishes a change to an app that reads it only at startup, and restarts that app some time later.
 import { groupBy } from '../../../../apps/server/src/common/group-by';
-import { healthOf } from '../../../../apps/server/src/safety/change-health/rule/health.rules';
-import type { ChangeHealth } from '../../../../apps/server/src/safety/change-health/rule/health.rules';
-import { stepWindow } from '../../../../apps/server/src/safety/change-health/rule/window-step.rules';
-import type { WindowLedger } from '../../../../apps/server/src/safety/change-health/rule/window-step.rules';
-import { reportMs } from '../../../../apps/server/src/safety/change-health/rule/window.rules';
-import type { HealthWindow } from '../../../../apps/server/src/safety/change-health/rule/window.rules';
+import { type ChangeHealth, healthOf } from '../../../../apps/server/src/safety/change-health/rule/health.rules';
+import { stepWindow, type WindowLedger } from '../../../../apps/server/src/safety/change-health/rule/window-step.rules';
+import { type HealthWindow, reportMs } from '../../../../apps/server/src/safety/change-health/rule/window.rules';
 import { Random } from '../../random';
 import { Fleet } from '../fleet';
-import { score } from '../goals';
-import type { Goal } from '../goals';
+import { type Goal, score } from '../goals';
 import { logUniform, minute } from '../noise';
-import { drawFleet, drawPool, toStartupReader } from '../scenario';
-import type { AppEvent, Scenario } from '../scenario';
+import { type AppEvent, drawFleet, drawPool, type Scenario, toStartupReader } from '../scenario';
 import { gapsOf } from '../simulation';
 import { keys, Reporters } from './reporters';
 

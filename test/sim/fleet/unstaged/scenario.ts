@@ -1,8 +1,7 @@
 // Draws changes without stages, for the same fleets and the same noise as the rollouts have.
 import { Random } from '../../random';
 import { logUniform, minute } from '../noise';
-import { drawFleet, drawPool } from '../scenario';
-import type { AppPlan, Scenario } from '../scenario';
+import { type AppPlan, drawFleet, drawPool, type Scenario } from '../scenario';
 
 export const faults = [
   'outage',

@@ -1,13 +1,11 @@
 // Publishes changes to a simulated fleet, and watches them with the server's rule until the verdict.
-import { healthOf } from '../../../../apps/server/src/safety/change-health/rule/health.rules';
-import type { ChangeHealth } from '../../../../apps/server/src/safety/change-health/rule/health.rules';
-import { stepWindow } from '../../../../apps/server/src/safety/change-health/rule/window-step.rules';
-import type { WindowLedger } from '../../../../apps/server/src/safety/change-health/rule/window-step.rules';
-import { reportMs } from '../../../../apps/server/src/safety/change-health/rule/window.rules';
-import type {
-  HealthWindow,
-  NotedChange,
-  Transition,
+import { type ChangeHealth, healthOf } from '../../../../apps/server/src/safety/change-health/rule/health.rules';
+import { stepWindow, type WindowLedger } from '../../../../apps/server/src/safety/change-health/rule/window-step.rules';
+import {
+  type HealthWindow,
+  type NotedChange,
+  reportMs,
+  type Transition,
 } from '../../../../apps/server/src/safety/change-health/rule/window.rules';
 import { Random } from '../../random';
 import { Fleet } from '../fleet';

@@ -1,5 +1,4 @@
-import type { QueryResult, Values } from './statement-handler';
-import { ServerError } from './statement-handler';
+import { type QueryResult, ServerError, type Values } from './statement-handler';
 import { locksMeta } from './meta-statements';
 import type { SimulatedServer } from './server';
 import { stepOf } from './statement-step';

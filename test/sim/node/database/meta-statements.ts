@@ -1,5 +1,4 @@
-import type { StatementHandler, Values } from './statement-handler';
-import { withRowCount, createRowReader } from './statement-handler';
+import { createRowReader, type StatementHandler, type Values, withRowCount } from './statement-handler';
 import type { StoredRow, Transaction } from './tables';
 
 const table = 'raft_meta';

@@ -1,11 +1,9 @@
 import type { Random } from '../../random';
 import type { SimulationContext } from '../simulation-context';
 import type { CrashKind, Side, Step } from '../steps';
-import { Backend } from './backend';
-import type { Listener } from './backend';
+import { Backend, type Listener } from './backend';
 import { Statements } from './statements';
-import type { Schema, StoredChange, Transaction } from './tables';
-import { Tables } from './tables';
+import { type Schema, type StoredChange, Tables, type Transaction } from './tables';
 
 export interface ServerOptions {
   readonly context: SimulationContext;

@@ -1,10 +1,15 @@
 import type { TableLayout } from '../../../../apps/server/src/storage/database/table-layout';
 import { parseArray } from './array-elements';
-import type { Execute, StatementHandler, Values } from './statement-handler';
-import { withRowCount, ServerError, createRowReader } from './statement-handler';
+import {
+  createRowReader,
+  type Execute,
+  ServerError,
+  type StatementHandler,
+  type Values,
+  withRowCount,
+} from './statement-handler';
 import { metaStatements } from './meta-statements';
-import type { Schema, StoredRow } from './tables';
-import { keyOfRow } from './tables';
+import { keyOfRow, type Schema, type StoredRow } from './tables';
 
 const parseColumnNames = (list: string): string[] => [...list.matchAll(/"(\w+)"/g)].map(([, name]) => name!);
 

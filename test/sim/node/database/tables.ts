@@ -1,8 +1,7 @@
 import type { DataSource } from 'typeorm';
 import { RaftMetaEntity } from '../../../../apps/server/src/storage/consensus/tables/raft-meta.entity';
 import type { TableDefinition } from '../../../../apps/server/src/storage/consensus/state/table-definition';
-import type { TableLayout } from '../../../../apps/server/src/storage/database/table-layout';
-import { layoutOf } from '../../../../apps/server/src/storage/database/table-layout';
+import { layoutOf, type TableLayout } from '../../../../apps/server/src/storage/database/table-layout';
 
 /** A stored row. Each column is text or null. */
 export type StoredRow = Readonly<Record<string, string | null>>;

@@ -1,6 +1,5 @@
 import { ChangeRequestScheduler } from '../../../../apps/server/src/changes/change-requests/publishing/change-request-scheduler';
-import { update } from '../../../support/changes/changesets';
-import type { ChangesetItemBody } from '../../../support/changes/changesets';
+import { type ChangesetItemBody, update } from '../../../support/changes/changesets';
 import { eventually } from '../../../support/common/eventually';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { expectProblem } from '../../../support/http/problem';

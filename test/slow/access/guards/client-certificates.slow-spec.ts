@@ -1,9 +1,7 @@
 import { renameSync, writeFileSync } from 'node:fs';
-import { request } from 'node:https';
-import type { RequestOptions } from 'node:https';
+import { request, type RequestOptions } from 'node:https';
 import { join } from 'node:path';
-import { connect } from 'node:tls';
-import type { TLSSocket } from 'node:tls';
+import { connect, type TLSSocket } from 'node:tls';
 import { aCertificateAuthority } from '../../../../libs/raft-node/test/test-certificates';
 import { eventually } from '../../../support/common/eventually';
 import { NodeProcess } from '../../../support/node/node-process';

@@ -1,7 +1,6 @@
 import request from 'supertest';
 import { expectProblem } from '../../../support/http/problem';
-import type { World } from '../../../support/node/world';
-import { aWorld } from '../../../support/node/world';
+import { aWorld, type World } from '../../../support/node/world';
 
 const consoleOrigin = 'https://console.example.com';
 

@@ -1,13 +1,16 @@
 import type { Response } from 'supertest';
 import { ConsensusService } from '../../../../apps/server/src/storage/consensus/consensus.service';
 import { eventually } from '../../../support/common/eventually';
-import { allOperations, fillPath } from '../../../support/http/operations';
-import type { Operation } from '../../../support/http/operations';
+import { allOperations, fillPath, type Operation } from '../../../support/http/operations';
 import { expectProblem } from '../../../support/http/problem';
-import type { World } from '../../../support/node/world';
-import { aWorld } from '../../../support/node/world';
-import type { Actor, MatrixFixture } from '../../../e2e/permission-matrix/actors';
-import { actorNames, createMatrixFixture, signingSecret } from '../../../e2e/permission-matrix/actors';
+import { aWorld, type World } from '../../../support/node/world';
+import {
+  type Actor,
+  actorNames,
+  createMatrixFixture,
+  type MatrixFixture,
+  signingSecret,
+} from '../../../e2e/permission-matrix/actors';
 import type { Row } from '../../../e2e/permission-matrix/row';
 import { rows } from '../../../e2e/permission-matrix/rows';
 import type { Verdict } from '../../../e2e/permission-matrix/rules';

@@ -1,8 +1,7 @@
 import { Rejected } from '../../../../apps/server/src/common/problems/rejected';
 import { ConsensusNode } from '../../../../apps/server/src/storage/consensus/consensus-node';
 import { expectProblem } from '../../../support/http/problem';
-import { aWorld } from '../../../support/node/world';
-import type { World } from '../../../support/node/world';
+import { aWorld, type World } from '../../../support/node/world';
 
 const userLimit = 12;
 const keyLimit = 5;

@@ -1,7 +1,6 @@
 import { eventually } from '../../../support/common/eventually';
 import { Mailer } from '../../../support/access/mailer';
-import type { Session, World } from '../../../support/node/world';
-import { aWorld, unique } from '../../../support/node/world';
+import { aWorld, type Session, unique, type World } from '../../../support/node/world';
 
 const mailer = new Mailer();
 let world: World;

@@ -1,6 +1,5 @@
 import { expectProblem } from '../../../support/http/problem';
-import type { Session, World } from '../../../support/node/world';
-import { adminEmail, adminPassword, aWorld, unique } from '../../../support/node/world';
+import { adminEmail, adminPassword, aWorld, type Session, unique, type World } from '../../../support/node/world';
 
 let world: World;
 beforeAll(async () => {

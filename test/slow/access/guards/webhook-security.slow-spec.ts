@@ -7,8 +7,7 @@ import { ChangeRequests } from '../../../support/changes/change-requests';
 import { eventually } from '../../../support/common/eventually';
 import { binaryParser } from '../../../support/node/backup-fixture';
 import { verifyDelivery, WebhookReceiver } from '../../../support/delivery/webhook-receiver';
-import type { TestProject, World } from '../../../support/node/world';
-import { adminEmail, adminPassword, aWorld } from '../../../support/node/world';
+import { adminEmail, adminPassword, aWorld, type TestProject, type World } from '../../../support/node/world';
 
 let world: World;
 let shop: TestProject;

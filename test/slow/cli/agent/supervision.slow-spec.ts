@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import type { AddressInfo } from 'node:net';
-import { createServer } from 'node:net';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { CommandLine } from '../../../support/cli/command-line';
 import { eventually } from '../../../support/common/eventually';
@@ -13,8 +12,15 @@ import {
   withoutTools,
 } from '../../../support/runner/skip-reasons';
 import { sharedWorld } from '../../../support/runner/shared-node';
-import { asPid1, childrenOf, killProcessesIn, processesIn, server } from '../../../support/cli/supervision';
-import { Supervisor, withoutPidNamespaces } from '../../../support/cli/supervision';
+import {
+  asPid1,
+  childrenOf,
+  killProcessesIn,
+  processesIn,
+  server,
+  Supervisor,
+  withoutPidNamespaces,
+} from '../../../support/cli/supervision';
 import { WatchFixture } from '../../../support/delivery/watch-fixture';
 
 let fixture: WatchFixture;

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { connect } from '../../../../libs/client/src';
 import { CommandLine, like } from '../../../support/cli/command-line';
 import { sharedWorld } from '../../../support/runner/shared-node';
-import type { World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { unique, type World } from '../../../support/node/world';
 
 let world: World;
 let shell: CommandLine;

@@ -8,8 +8,7 @@ import { freePort } from '../../../support/common/free-port';
 import { Rollouts } from '../../../support/safety/rollouts';
 import { describeUnless, withoutTools } from '../../../support/runner/skip-reasons';
 import { sharedWorld } from '../../../support/runner/shared-node';
-import type { TestProject, World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { type TestProject, unique, type World } from '../../../support/node/world';
 
 let world: World;
 let project: TestProject;

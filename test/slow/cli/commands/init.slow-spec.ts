@@ -1,9 +1,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CommandOutput } from '../../../support/cli/command-line';
-import { CommandLine, like } from '../../../support/cli/command-line';
-import type { Session, World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { CommandLine, type CommandOutput, like } from '../../../support/cli/command-line';
+import { type Session, unique, type World } from '../../../support/node/world';
 import { sharedWorld } from '../../../support/runner/shared-node';
 
 let world: World;

@@ -1,11 +1,15 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import { createServer, request as sendRequest } from 'node:http';
+import {
+  createServer,
+  type IncomingMessage,
+  request as sendRequest,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { CommandLine, like, waitForExit } from '../../../support/cli/command-line';
-import type { World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { unique, type World } from '../../../support/node/world';
 import { sharedWorld } from '../../../support/runner/shared-node';
 
 interface Fault {

@@ -1,14 +1,12 @@
 import { once } from 'node:events';
-import type { IncomingMessage, ServerResponse } from 'node:http';
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { CommandLine, waitForExit, like } from '../../../support/cli/command-line';
 import { describeUnless, machineLimit } from '../../../support/runner/skip-reasons';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { WebhookReceiver } from '../../../support/delivery/webhook-receiver';
-import type { TestProject, World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { type TestProject, unique, type World } from '../../../support/node/world';
 import { relayedHeaders } from '../../../support/http/gateway';
 
 let world: World;

@@ -2,8 +2,7 @@
 import { CommandLine, like } from '../../../support/cli/command-line';
 import { Rollouts } from '../../../support/safety/rollouts';
 import { sharedWorld } from '../../../support/runner/shared-node';
-import { unique } from '../../../support/node/world';
-import type { TestProject, World } from '../../../support/node/world';
+import { type TestProject, unique, type World } from '../../../support/node/world';
 
 let world: World;
 let base: TestProject;

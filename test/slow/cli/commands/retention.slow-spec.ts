@@ -4,8 +4,7 @@ import { queryOnce } from '../../../support/postgres/postgres-directory';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { tablesContaining } from '../../../support/storage/stored-values';
 import { replace, ValueChanges } from '../../../support/changes/value-changes';
-import { unique } from '../../../support/node/world';
-import type { World } from '../../../support/node/world';
+import { unique, type World } from '../../../support/node/world';
 
 let world: World;
 let menu: ValueChanges;

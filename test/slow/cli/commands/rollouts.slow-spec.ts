@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
-import type { Socket } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
 import { type CommandLine, like } from '../../../support/cli/command-line';
 import { hosts, WebProject } from '../../../support/cli/web-project';
 import { eventually } from '../../../support/common/eventually';

@@ -1,7 +1,6 @@
 import { codesPrintedIn } from '../../../support/changes/mistakes';
 import { CommandLine } from '../../../support/cli/command-line';
-import { unique } from '../../../support/node/world';
-import type { TestProject, World } from '../../../support/node/world';
+import { type TestProject, unique, type World } from '../../../support/node/world';
 import { sharedWorld } from '../../../support/runner/shared-node';
 
 const values = { PORT: 8080, DB_PASSWORD: 'hidden #1', JWT_SECRET: 'hidden\n2' };

@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { CommandLine, waitForExit, like } from '../../../support/cli/command-line';
 import { describeUnless, withoutTools } from '../../../support/runner/skip-reasons';
 import { sharedWorld } from '../../../support/runner/shared-node';
-import type { World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { unique, type World } from '../../../support/node/world';
 
 let world: World;
 let schema: string;

@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { suiteFiles, withoutSuite } from '../../../support/content/json-schema-suite';
 import { describeUnless } from '../../../support/runner/skip-reasons';
 import { toExpression, typeErrors } from '../../../support/common/type-check';
-import type { StoredSchema } from '../../../../apps/cli/src/commands/type-generator/write-types';
-import { writeTypes } from '../../../../apps/cli/src/commands/type-generator/write-types';
+import { type StoredSchema, writeTypes } from '../../../../apps/cli/src/commands/type-generator/write-types';
 
 interface TestValue {
   readonly label: string;

@@ -1,7 +1,6 @@
 import { CommandLine } from '../../../support/cli/command-line';
 import { sharedWorld } from '../../../support/runner/shared-node';
-import type { World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { unique, type World } from '../../../support/node/world';
 
 /** Starts a line, clears the screen (as 7-bit and 8-bit CSI), and reverses the text direction. */
 const hostile = '\nFORGED\r\x1b[2J\x9b2J\u202e\u200f\u2028';

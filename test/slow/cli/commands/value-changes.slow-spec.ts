@@ -1,6 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
-import { CommandLine, like } from '../../../support/cli/command-line';
-import type { CommandOutput } from '../../../support/cli/command-line';
+import { CommandLine, type CommandOutput, like } from '../../../support/cli/command-line';
 import { eventually } from '../../../support/common/eventually';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { TestProject, World } from '../../../support/node/world';

@@ -9,8 +9,7 @@ import {
 } from '../../../support/changes/mistakes';
 import { CommandLine } from '../../../support/cli/command-line';
 import { longStages } from '../../../support/safety/rollouts';
-import { unique } from '../../../support/node/world';
-import type { Method, TestSchema, World } from '../../../support/node/world';
+import { type Method, type TestSchema, unique, type World } from '../../../support/node/world';
 import { sharedWorld } from '../../../support/runner/shared-node';
 
 const schemaName = unique('anything');

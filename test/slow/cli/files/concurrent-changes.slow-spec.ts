@@ -1,10 +1,8 @@
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CommandOutput } from '../../../support/cli/command-line';
-import { CommandLine, like } from '../../../support/cli/command-line';
+import { CommandLine, type CommandOutput, like } from '../../../support/cli/command-line';
 import { sharedWorld } from '../../../support/runner/shared-node';
-import type { Session, TestProject, World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { type Session, type TestProject, unique, type World } from '../../../support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -1,8 +1,7 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JsonValue } from '@config-guardian/values';
-import { CommandLine, like } from '../../../support/cli/command-line';
-import type { CommandOutput } from '../../../support/cli/command-line';
+import { CommandLine, type CommandOutput, like } from '../../../support/cli/command-line';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { TestProject, World } from '../../../support/node/world';
 

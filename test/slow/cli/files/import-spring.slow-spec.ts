@@ -1,8 +1,12 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommandLine, like } from '../../../support/cli/command-line';
-import type { SpringRecording } from '../../../support/cli/recorded-spring-server';
-import { hardCases, readRecording, serveRecording } from '../../../support/cli/recorded-spring-server';
+import {
+  hardCases,
+  readRecording,
+  serveRecording,
+  type SpringRecording,
+} from '../../../support/cli/recorded-spring-server';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { TestProject, World } from '../../../support/node/world';
 

@@ -5,8 +5,7 @@ import { takeBackup } from '../../../support/node/backup-fixture';
 import { CommandLine, like } from '../../../support/cli/command-line';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { replace, ValueChanges } from '../../../support/changes/value-changes';
-import type { World } from '../../../support/node/world';
-import { adminEmail, adminPassword, aWorld } from '../../../support/node/world';
+import { adminEmail, adminPassword, aWorld, type World } from '../../../support/node/world';
 import { editRequest } from '../../../support/changes/change-requests';
 
 let world: World;

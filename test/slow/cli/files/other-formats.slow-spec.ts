@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { CommandLine, like } from '../../../support/cli/command-line';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { itUnless, withoutTools } from '../../../support/runner/skip-reasons';
-import type { TestProject, World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { type TestProject, unique, type World } from '../../../support/node/world';
 import { acceptingRisks } from '../../../support/http/accepted-risks';
 
 let world: World;

@@ -3,8 +3,7 @@ import { sampleUnlessNightly } from '../../../support/runner/cases';
 import { ConsoleUser, field } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
 import { Rollouts } from '../../../support/safety/rollouts';
-import { unique } from '../../../support/node/world';
-import type { TestProject, World } from '../../../support/node/world';
+import { type TestProject, unique, type World } from '../../../support/node/world';
 
 describeConsole('environments in the console', () => {
   let world: World;

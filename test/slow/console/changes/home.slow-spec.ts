@@ -5,8 +5,7 @@ import { countClicks } from '../../../support/console/console-clicks';
 import { ConsoleUser, field, publish } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
 import { eventually } from '../../../support/common/eventually';
-import { unique } from '../../../support/node/world';
-import type { TestProject, TestSchema, World } from '../../../support/node/world';
+import { type TestProject, type TestSchema, unique, type World } from '../../../support/node/world';
 
 describeConsole('the home page, imports and exports', () => {
   let world: World;

@@ -1,8 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { ConsoleUser, field, publish } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
-import type { TestProject, World } from '../../../support/node/world';
-import { accessTokenMs } from '../../../support/node/world';
+import { accessTokenMs, type TestProject, type World } from '../../../support/node/world';
 
 const key = 'checkout';
 

@@ -1,10 +1,8 @@
 import type { Page } from 'playwright-core';
 import { replace, ValueChanges } from '../../../support/changes/value-changes';
-import type { ConsoleUser } from '../../../support/console/console-page';
-import { field, publish } from '../../../support/console/console-page';
+import { type ConsoleUser, field, publish } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
-import type { TestProject, World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { type TestProject, unique, type World } from '../../../support/node/world';
 
 /** Everything that the browser stores for the console, as one string. */
 const browserStorage = (page: Page): Promise<string> =>

@@ -1,8 +1,7 @@
 import type { Browser } from 'playwright-core';
 import { ConsoleUser, field } from '../../../support/console/console-page';
 import { describeConsole, setUpBrowser } from '../../../support/console/console-suite';
-import { unique } from '../../../support/node/world';
-import type { Session, TestProject, World } from '../../../support/node/world';
+import { type Session, type TestProject, unique, type World } from '../../../support/node/world';
 
 describeConsole('a team that serves itself in the console', () => {
   let world: World;

@@ -1,8 +1,7 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { ConsoleUser } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
-import type { Session, TestProject, World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { type Session, type TestProject, unique, type World } from '../../../support/node/world';
 
 describeConsole('administration in the console', () => {
   let world: World;

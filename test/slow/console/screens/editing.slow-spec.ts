@@ -1,8 +1,7 @@
 import type { Browser } from 'playwright-core';
 import { ConsoleUser, field, publish } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
-import type { Session, TestProject, World } from '../../../support/node/world';
-import { accessTokenMs, unique } from '../../../support/node/world';
+import { accessTokenMs, type Session, type TestProject, unique, type World } from '../../../support/node/world';
 
 const jsonSchema = {
   type: 'object',

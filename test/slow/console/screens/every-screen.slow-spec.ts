@@ -3,8 +3,7 @@ import { sampleUnlessNightly } from '../../../support/runner/cases';
 import { ConsoleUser } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
 import type { World } from '../../../support/node/world';
-import type { MarkupFixture } from './markup-fixture';
-import { markup, injectedElement, createMarkupFixture } from './markup-fixture';
+import { createMarkupFixture, injectedElement, markup, type MarkupFixture } from './markup-fixture';
 
 type Screen = readonly [name: string, path: (ids: MarkupFixture) => string, expectedText: string];
 

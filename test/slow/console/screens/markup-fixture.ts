@@ -1,5 +1,4 @@
-import type { TestProject, World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { type TestProject, unique, type World } from '../../../support/node/world';
 
 /** An element that exists only if the console renders user-provided text as HTML. */
 export const injectedElement = '[data-planted]';

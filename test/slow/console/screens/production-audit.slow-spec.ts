@@ -1,7 +1,6 @@
 import type { ConsoleUser } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
-import { unique } from '../../../support/node/world';
-import type { TestProject, World } from '../../../support/node/world';
+import { type TestProject, unique, type World } from '../../../support/node/world';
 
 describeConsole('production in the console', () => {
   let world: World;

@@ -1,8 +1,7 @@
 import { deleteAndPurge } from '../../../support/changes/purged-projects';
 import { ConsoleUser, sharedBrowser } from '../../../support/console/console-page';
 import { describeConsole } from '../../../support/console/console-suite';
-import type { World } from '../../../support/node/world';
-import { aWorld } from '../../../support/node/world';
+import { aWorld, type World } from '../../../support/node/world';
 
 describeConsole('a project that can no longer be restored', () => {
   let world: World;

@@ -2,8 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { countClicks } from '../../../support/console/console-clicks';
 import type { ConsoleUser } from '../../../support/console/console-page';
 import { describeConsole, setUpConsole } from '../../../support/console/console-suite';
-import type { TestProject, World } from '../../../support/node/world';
-import { unique } from '../../../support/node/world';
+import { type TestProject, unique, type World } from '../../../support/node/world';
 
 describeConsole('settings in the console', () => {
   let world: World;

@@ -3,8 +3,7 @@ import { ConsoleUser, sharedBrowser } from '../../../support/console/console-pag
 import { describeConsole } from '../../../support/console/console-suite';
 import { allowOfflineAccess, signInAtProvider, blockExternalRequests } from '../../../support/access/provider-pages';
 import { SsoSetup } from '../../../support/access/sso-setup';
-import { aWorld } from '../../../support/node/world';
-import type { TestProject, World } from '../../../support/node/world';
+import { aWorld, type TestProject, type World } from '../../../support/node/world';
 
 const group = 'shop/developers';
 

@@ -2,8 +2,7 @@ import type { MatrixFixture } from '../../../e2e/permission-matrix/actors';
 import { rows } from '../../../e2e/permission-matrix/rows';
 import { wrongRequests } from '../../../e2e/redaction/wrong-requests';
 import { allOperations, fillPath } from '../../../support/http/operations';
-import type { PlainResponse, PlainRequest } from '../../../support/http/plain-request';
-import { send } from '../../../support/http/plain-request';
+import { type PlainRequest, type PlainResponse, send } from '../../../support/http/plain-request';
 
 const operations = allOperations();
 /** Operations whose response never ends. */

@@ -5,8 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Readiness } from '../../../../apps/server/src/common/readiness';
 import { launchChromium, withoutChromium } from '../../../support/docs/documentation-page';
 import { itUnless } from '../../../support/runner/skip-reasons';
-import type { TestProject, World } from '../../../support/node/world';
-import { aWorld } from '../../../support/node/world';
+import { aWorld, type TestProject, type World } from '../../../support/node/world';
 
 /** A page that records the events of its EventSource. */
 const page = `<!doctype html><title>watching</title><script>

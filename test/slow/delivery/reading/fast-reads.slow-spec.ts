@@ -1,10 +1,8 @@
 import { SampledReads } from '../../../../apps/server/src/delivery/read/fast/sampled-reads';
 import { EventStream } from '../../../support/delivery/event-stream';
-import type { FastPathFixture } from '../../../support/delivery/fast-read-cases';
-import { pathAssertions, toComparable } from '../../../support/delivery/fast-read-cases';
+import { type FastPathFixture, pathAssertions, toComparable } from '../../../support/delivery/fast-read-cases';
 import { sharedWorld } from '../../../support/runner/shared-node';
-import type { TestProject, World } from '../../../support/node/world';
-import { aWorld } from '../../../support/node/world';
+import { aWorld, type TestProject, type World } from '../../../support/node/world';
 
 let world: World;
 let project: TestProject;

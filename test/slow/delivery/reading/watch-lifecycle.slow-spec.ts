@@ -5,8 +5,7 @@ import { EventStream } from '../../../support/delivery/event-stream';
 import { eventually } from '../../../support/common/eventually';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { WatchFixture } from '../../../support/delivery/watch-fixture';
-import type { World } from '../../../support/node/world';
-import { aWorld, unique } from '../../../support/node/world';
+import { aWorld, unique, type World } from '../../../support/node/world';
 
 let world: World;
 let fixture: WatchFixture;

@@ -2,8 +2,7 @@ import { ConsensusService } from '../../../../apps/server/src/storage/consensus/
 import { Changesets } from '../../../support/changes/changesets';
 import { CommandLine, like } from '../../../support/cli/command-line';
 import { queryOnce } from '../../../support/postgres/postgres-directory';
-import type { World } from '../../../support/node/world';
-import { aWorld, unique } from '../../../support/node/world';
+import { aWorld, unique, type World } from '../../../support/node/world';
 
 let world: World;
 beforeAll(async () => {

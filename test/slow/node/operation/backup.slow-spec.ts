@@ -3,18 +3,15 @@ import { join } from 'node:path';
 import { Client } from 'pg';
 import type { Response } from 'supertest';
 import { newestClusterVersion } from '../../../../apps/server/src/common/release';
-import { SETTINGS } from '../../../../apps/server/src/common/settings/settings';
-import type { Settings } from '../../../../apps/server/src/common/settings/settings';
+import { SETTINGS, type Settings } from '../../../../apps/server/src/common/settings/settings';
 import { InstancesService } from '../../../../apps/server/src/safety/instances/instances.service';
 import { ConsensusService } from '../../../../apps/server/src/storage/consensus/consensus.service';
 import { aConfigWithEveryNotation } from '../../../support/content/every-notation';
 import { EventStream } from '../../../support/delivery/event-stream';
 import { eventually } from '../../../support/common/eventually';
 import { expectProblem } from '../../../support/http/problem';
-import type { Backup } from '../../../support/node/backup-fixture';
-import { replaceInBackup, binaryParser, flipByte, takeBackup } from '../../../support/node/backup-fixture';
-import type { World } from '../../../support/node/world';
-import { adminPassword, aWorld } from '../../../support/node/world';
+import { type Backup, binaryParser, flipByte, replaceInBackup, takeBackup } from '../../../support/node/backup-fixture';
+import { adminPassword, aWorld, type World } from '../../../support/node/world';
 
 const restore = (world: World, bytes: Buffer, type = 'application/gzip') =>
   world.asAdmin('post', '/v1/cluster/restore').set('Content-Type', type).send(bytes);

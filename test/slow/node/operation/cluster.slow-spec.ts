@@ -4,8 +4,7 @@ import { ConsensusNode } from '../../../../apps/server/src/storage/consensus/con
 import { eventually } from '../../../support/common/eventually';
 import { freePort } from '../../../support/common/free-port';
 import { expectProblem } from '../../../support/http/problem';
-import type { World } from '../../../support/node/world';
-import { aWorld } from '../../../support/node/world';
+import { aWorld, type World } from '../../../support/node/world';
 
 const node = { id: 'node-2', raftAddress: '127.0.0.1:7402', apiAddress: 'http://127.0.0.1:8082' };
 

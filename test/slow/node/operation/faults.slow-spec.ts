@@ -11,8 +11,7 @@ import { eventually } from '../../../support/common/eventually';
 import { expectProblem } from '../../../support/http/problem';
 import { sendRaw } from '../../../support/http/raw-http';
 import { TcpProxy } from '../../../support/http/tcp-proxy';
-import type { TestProject, World } from '../../../support/node/world';
-import { aWorld, unique } from '../../../support/node/world';
+import { aWorld, type TestProject, unique, type World } from '../../../support/node/world';
 
 const disk = new StallableFileSystem(new RealFileSystem());
 const maxPending = 4;

@@ -3,8 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Client } from 'pg';
 import { persisterDefaults } from '../../../../apps/server/src/storage/consensus/persister/options';
 import { eventually } from '../../../support/common/eventually';
-import { aWorld, portSchema } from '../../../support/node/world';
-import type { World } from '../../../support/node/world';
+import { aWorld, portSchema, type World } from '../../../support/node/world';
 
 describe('history after a PostgreSQL crash that lost its latest commits', () => {
   let world: World;

@@ -1,8 +1,11 @@
 import * as fc from 'fast-check';
 import { Redis } from 'ioredis';
 import { Circuits } from '../../../../apps/server/src/common/resilience/circuits';
-import type { MirrorChange } from '../../../../apps/server/src/delivery/mirror/mirror-store';
-import { MirrorReplaced, MirrorStore } from '../../../../apps/server/src/delivery/mirror/mirror-store';
+import {
+  type MirrorChange,
+  MirrorReplaced,
+  MirrorStore,
+} from '../../../../apps/server/src/delivery/mirror/mirror-store';
 import { RedisConnections } from '../../../../apps/server/src/storage/redis/redis-connections';
 import { aConfigWithEveryNotation } from '../../../support/content/every-notation';
 import { cases } from '../../../support/runner/cases';
@@ -10,8 +13,7 @@ import { eventually } from '../../../support/common/eventually';
 import { describeUnless } from '../../../support/runner/skip-reasons';
 import { RedisServer, withoutRedis } from '../../../support/storage/redis-server';
 import { unique } from '../../../support/node/remote-world';
-import type { TestProject, TestSchema, World } from '../../../support/node/world';
-import { aWorld } from '../../../support/node/world';
+import { aWorld, type TestProject, type TestSchema, type World } from '../../../support/node/world';
 
 const silentLogger = { warn: () => undefined, info: () => undefined } as unknown as ConstructorParameters<
   typeof RedisConnections

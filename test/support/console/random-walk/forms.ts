@@ -1,7 +1,5 @@
-import type { RemoteWorld, Session, TestProject } from '../../node/remote-world';
-import { unique } from '../../node/remote-world';
-import type { Field } from './fields';
-import { cellField, integerField, overtypedField, selectField, textField } from './fields';
+import { type RemoteWorld, type Session, type TestProject, unique } from '../../node/remote-world';
+import { cellField, type Field, integerField, overtypedField, selectField, textField } from './fields';
 import type { Walker } from './walker';
 
 /** The text of each field, by its name. */

@@ -1,9 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { RawRequest } from '../raw-client';
-import type { LimitCases } from './limit-case';
-import { long, quick, testedIn } from './limit-case';
-import type { LimitScene } from './limit-scene';
-import { get, password, post, put, times } from './limit-scene';
+import { type LimitCases, long, quick, testedIn } from './limit-case';
+import { get, type LimitScene, password, post, put, times } from './limit-scene';
 
 interface Login {
   readonly accessToken: string;

@@ -1,9 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { RawRequest } from '../raw-client';
-import type { LimitCases } from './limit-case';
-import { long, quick } from './limit-case';
-import type { LimitScene } from './limit-scene';
-import { fieldsOf, post, put, risky, times, tomorrow, tooManyItems } from './limit-scene';
+import { type LimitCases, long, quick } from './limit-case';
+import { fieldsOf, type LimitScene, post, put, risky, times, tomorrow, tooManyItems } from './limit-scene';
 
 const schedule = (items: readonly object[], fields: object = {}): RawRequest =>
   post('/v1/requests', { title: 'Later', items, publishAt: tomorrow(), ...fields });

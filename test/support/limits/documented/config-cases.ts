@@ -1,10 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { eventually } from '../../common/eventually';
 import type { RawRequest } from '../raw-client';
-import type { LimitCases } from './limit-case';
-import { long, quick, testedIn } from './limit-case';
-import type { LimitScene, Project } from './limit-scene';
-import { fieldsOf, post, put, risky, text, times } from './limit-scene';
+import { type LimitCases, long, quick, testedIn } from './limit-case';
+import { fieldsOf, type LimitScene, post, type Project, put, risky, text, times } from './limit-scene';
 
 const nested = (depth: number): unknown => JSON.parse('['.repeat(depth) + ']'.repeat(depth));
 

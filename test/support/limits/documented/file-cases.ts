@@ -6,10 +6,8 @@ import { constants, createBrotliCompress } from 'node:zlib';
 import { repeated } from '../large-contents';
 import type { RawRequest } from '../raw-client';
 import { mebibyte } from '../small-heap-node';
-import type { LimitCases } from './limit-case';
-import { long, quick } from './limit-case';
-import type { LimitScene } from './limit-scene';
-import { fieldsOf, text, times } from './limit-scene';
+import { type LimitCases, long, quick } from './limit-case';
+import { fieldsOf, type LimitScene, text, times } from './limit-scene';
 
 const importOf = ({ project }: LimitScene, body: NonNullable<RawRequest['body']>): RawRequest => ({
   method: 'POST',

@@ -1,10 +1,8 @@
 import type { Socket } from 'node:net';
 import { eventually } from '../../common/eventually';
 import type { RawRequest } from '../raw-client';
-import type { LimitCases } from './limit-case';
-import { long, testedIn } from './limit-case';
-import type { LimitScene, Project } from './limit-scene';
-import { get, post, times } from './limit-scene';
+import { type LimitCases, long, testedIn } from './limit-case';
+import { get, type LimitScene, post, type Project, times } from './limit-scene';
 import { openStream } from './watch-stream';
 
 const safety = 'apps/server/src/safety';

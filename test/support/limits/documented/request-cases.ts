@@ -3,10 +3,20 @@ import type { Socket } from 'node:net';
 import { sendRaw } from '../../http/raw-http';
 import type { RawClient, RawRequest } from '../raw-client';
 import { SmallHeapNode } from '../small-heap-node';
-import type { LimitCases } from './limit-case';
-import { long, quick, testedIn } from './limit-case';
-import type { LimitScene, Project } from './limit-scene';
-import { fieldsOf, get, post, put, risky, text, times, tomorrow, tooManyItems } from './limit-scene';
+import { type LimitCases, long, quick, testedIn } from './limit-case';
+import {
+  fieldsOf,
+  get,
+  type LimitScene,
+  post,
+  type Project,
+  put,
+  risky,
+  text,
+  times,
+  tomorrow,
+  tooManyItems,
+} from './limit-scene';
 import { headOf, openStream } from './watch-stream';
 
 /** Writes this many bytes to one config, in many versions. Returns the log index of the first. */

@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import type { Socket } from 'node:net';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import type { LimitScene, Project } from './limit-scene';
 
 type Headers = Readonly<Record<string, string>>;

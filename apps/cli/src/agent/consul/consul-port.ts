@@ -1,7 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Blocking, ConsulMap, ConsulTarget, KeyRange } from '@config-guardian/protocols';
 import {
+  type Blocking,
+  type ConsulMap,
+  type ConsulTarget,
   InvalidConsulRequest,
+  type KeyRange,
   kvPath,
   mappingsIn,
   ownershipOf,

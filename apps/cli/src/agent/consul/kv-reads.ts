@@ -1,5 +1,12 @@
-import type { Blocking, KvAnswer, KvQuery } from '@config-guardian/protocols';
-import { kvAnswer, mappingsIn, ownsKey, sortEntries } from '@config-guardian/protocols';
+import {
+  type Blocking,
+  type KvAnswer,
+  kvAnswer,
+  type KvQuery,
+  mappingsIn,
+  ownsKey,
+  sortEntries,
+} from '@config-guardian/protocols';
 import type { AgentValues } from '../agent-values';
 import { PreparedReply, ReplyCache } from '../http/reply';
 import type { ConsulIndex } from './consul-index';

@@ -1,5 +1,14 @@
-import type { ConsulEntry, ConsulMap, ConsulMapping, KeyRange } from '@config-guardian/protocols';
-import { defaultConsulMap, entriesIn, entriesOfConfig, mappingsIn, sortEntries } from '@config-guardian/protocols';
+import {
+  type ConsulEntry,
+  type ConsulMap,
+  type ConsulMapping,
+  defaultConsulMap,
+  entriesIn,
+  entriesOfConfig,
+  type KeyRange,
+  mappingsIn,
+  sortEntries,
+} from '@config-guardian/protocols';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import { RequestError } from '../http/request-error';

@@ -3,8 +3,7 @@ import * as http from 'node:http';
 import * as https from 'node:https';
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import type { KvQuery, UpstreamEntry } from '@config-guardian/protocols';
-import { encodePath, kvPath, maxConsulWaitMs } from '@config-guardian/protocols';
+import { encodePath, kvPath, type KvQuery, maxConsulWaitMs, type UpstreamEntry } from '@config-guardian/protocols';
 import { isJsonArray, isJsonObject, parseStored } from '@config-guardian/values';
 import { RequestError } from '../http/request-error';
 

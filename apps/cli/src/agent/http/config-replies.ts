@@ -1,9 +1,7 @@
 import type { AgentValues } from '../agent-values';
-import type { Reply } from './reply';
-import { etagOf } from './reply';
+import { etagOf, type Reply } from './reply';
 import { RequestError } from './request-error';
-import type { ServedConfig } from './served-configs';
-import { allConfigs, hasValues, requireConfig } from './served-configs';
+import { allConfigs, hasValues, requireConfig, type ServedConfig } from './served-configs';
 
 /** Responds with the content of one config, as JSON or as the bytes of a text config. */
 export function configReply(values: AgentValues, key: string, query?: URLSearchParams): Reply {

@@ -1,9 +1,19 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import type { EvaluationFailureResponse, EvaluationSuccessResponse } from '@openfeature/ofrep-core';
-import { handleEvaluationError, OFREPApi, toResolutionDetails } from '@openfeature/ofrep-core';
-import type { Client, JsonValue, Provider, ResolutionDetails } from '@openfeature/server-sdk';
-import { OpenFeature } from '@openfeature/server-sdk';
+import {
+  type EvaluationFailureResponse,
+  type EvaluationSuccessResponse,
+  handleEvaluationError,
+  OFREPApi,
+  toResolutionDetails,
+} from '@openfeature/ofrep-core';
+import {
+  type Client,
+  type JsonValue,
+  OpenFeature,
+  type Provider,
+  type ResolutionDetails,
+} from '@openfeature/server-sdk';
 import {
   type FlagVector,
   findDisagreements,

@@ -1,10 +1,11 @@
-import type { JsonObject, JsonValue } from '@config-guardian/values';
 import {
   appendToken,
   hasFlagMarker,
   isJsonArray,
   isJsonObject,
+  type JsonObject,
   jsonText,
+  type JsonValue,
   pointerOf,
   tokensOf,
   valueAt,
@@ -12,12 +13,9 @@ import {
 import { evaluateFlag } from '../../../../../libs/client/src/common/flag-rule';
 import type { AgentValues } from '../agent-values';
 import type { ParsedConfig, ParsedConfigs } from './parsed-configs';
-import type { Reply } from './reply';
-import { etagOf } from './reply';
-import type { ServedConfig } from './served-configs';
-import { allConfigs, requireConfig } from './served-configs';
-import type { ProblemCode } from './request-error';
-import { RequestError } from './request-error';
+import { etagOf, type Reply } from './reply';
+import { allConfigs, requireConfig, type ServedConfig } from './served-configs';
+import { type ProblemCode, RequestError } from './request-error';
 
 /**
  * Implements the part of the OpenFeature Remote Evaluation Protocol (OFREP) that providers use. Some providers fail if

@@ -1,6 +1,5 @@
 import { FakeAgentValues } from '../../../../../test/support/cli/fake-agent-values';
-import type { RawResponse } from '../../../../../test/support/http/raw-http';
-import { sendRaw } from '../../../../../test/support/http/raw-http';
+import { type RawResponse, sendRaw } from '../../../../../test/support/http/raw-http';
 import { rejectWebPages } from './browser-guard';
 import { checkAgent } from './check-agent';
 import type { OpenPort } from './listener';

@@ -1,5 +1,4 @@
-import type { Flag, JsonValue } from '@config-guardian/values';
-import { parseStored, targetedFlagOf } from '@config-guardian/values';
+import { type Flag, type JsonValue, parseStored, targetedFlagOf } from '@config-guardian/values';
 import type { AgentValues } from '../agent-values';
 import { etagOf } from './reply';
 import type { ServedConfig } from './served-configs';

@@ -1,8 +1,7 @@
 import type { AgentValues } from '../agent-values';
 import type { Reply } from './reply';
 import { configReply, configsReply, healthReply } from './config-replies';
-import type { FlagContext } from './flag-replies';
-import { flagReply, flagErrorReply, flagsReply } from './flag-replies';
+import { type FlagContext, flagErrorReply, flagReply, flagsReply } from './flag-replies';
 import { problemReply, RequestError } from './request-error';
 import { springReply } from './spring-replies';
 

@@ -1,7 +1,5 @@
-import type { Stats } from 'node:fs';
-import { lstatSync, unlinkSync } from 'node:fs';
-import type { Server } from 'node:net';
-import { connect } from 'node:net';
+import { lstatSync, type Stats, unlinkSync } from 'node:fs';
+import { connect, type Server } from 'node:net';
 import { once } from 'node:events';
 import { abortCommand } from '../../terminal/command-error';
 import { systemErrorReason } from '../../files/system-error';

@@ -1,9 +1,13 @@
-import { parseSpringRequest, SpringError, springResponse } from '@config-guardian/protocols';
-import type { ResourceOptions, SpringRequest } from '@config-guardian/protocols';
+import {
+  parseSpringRequest,
+  type ResourceOptions,
+  SpringError,
+  type SpringRequest,
+  springResponse,
+} from '@config-guardian/protocols';
 import type { AgentConfig, AgentValues } from '../agent-values';
 import { textReply } from './config-replies';
-import type { Reply } from './reply';
-import { etagOf } from './reply';
+import { etagOf, type Reply } from './reply';
 import { RequestError } from './request-error';
 import { findAvailableConfig } from './served-configs';
 

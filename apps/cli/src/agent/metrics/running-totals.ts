@@ -1,5 +1,9 @@
-import { maxLatencyMs, probeFailureMs } from '../../../../../libs/client/src/signals/signal-source';
-import type { Count, SignalTotals } from '../../../../../libs/client/src/signals/signal-source';
+import {
+  type Count,
+  maxLatencyMs,
+  probeFailureMs,
+  type SignalTotals,
+} from '../../../../../libs/client/src/signals/signal-source';
 import type { Family } from './families';
 import type { Tally } from './tally';
 

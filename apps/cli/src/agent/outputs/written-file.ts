@@ -6,8 +6,16 @@ import type { AgentValues } from '../agent-values';
 import type { FileSettings } from '../settings/agent-settings';
 import { backupPathOf, removeAbandonedTempFiles, replaceDurably } from './durable-file';
 import { chooseMode, requirePrivateSecrets } from './file-mode';
-import type { Output, WriteOutcome } from './output';
-import { correctMode, logModeChange, mayBeNewer, renderFile, unlessMissing, formatVersion } from './output';
+import {
+  correctMode,
+  formatVersion,
+  logModeChange,
+  mayBeNewer,
+  type Output,
+  renderFile,
+  unlessMissing,
+  type WriteOutcome,
+} from './output';
 import { Marker } from './marker';
 
 /** A file is `inherited` until this agent has `adopted` it, and `cleaned` once abandoned temporary files are removed. */

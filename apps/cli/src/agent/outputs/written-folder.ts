@@ -22,8 +22,15 @@ import { makeFolder } from '../../files/make-folder';
 import type { FileSettings, FolderSettings } from '../settings/agent-settings';
 import { ownerFor, randomName, syncFolder, toWriteError, writeDurably } from './durable-file';
 import { chooseMode, requirePrivateSecrets } from './file-mode';
-import type { Output, WriteOutcome } from './output';
-import { logModeChange, mayBeNewer, renderFile, unlessMissing, formatVersion } from './output';
+import {
+  formatVersion,
+  logModeChange,
+  mayBeNewer,
+  type Output,
+  renderFile,
+  unlessMissing,
+  type WriteOutcome,
+} from './output';
 import { Marker } from './marker';
 
 /** The symlink to the current generation. A generation is a subdirectory with one complete set of the files. */

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { eventually } from '../../../../../test/support/common/eventually';
 import { AgentLog } from '../agent-log';
 import { findProcesses } from './processes';
-import type { ReloadAction } from './reload-scheduler';
-import { ReloadScheduler } from './reload-scheduler';
+import { type ReloadAction, ReloadScheduler } from './reload-scheduler';
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-reload-'));
 const shutdown = new AbortController();

@@ -1,5 +1,4 @@
-import type { AgentOption } from './agent-options';
-import { agentOptions, fileOption } from './agent-options';
+import { type AgentOption, agentOptions, fileOption } from './agent-options';
 import type { RawOption, RawOptions } from './raw-option';
 import { readOptionsFile } from './settings-file';
 

@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { resolve } from 'node:path';
-import { isJsonObject, jsonText, tokensOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonObject, jsonText, type JsonValue, tokensOf } from '@config-guardian/values';
 import { parseDurationMs } from '../../terminal/define-command';
 import { findHomeFolder } from '../../files/home-folder';
 import { abortCommand } from '../../terminal/command-error';
@@ -18,10 +17,8 @@ import type { AgentSettings, FileSettings, ProjectSettings, SignalSettings } fro
 import { parseConsulKeys, parseUpstream } from './consul-options';
 import { selectJobOptions } from './job-options';
 import { parseOutcomes } from './outcome-options';
-import type { RawOption, RawOptions } from './raw-option';
-import { rejectOption } from './raw-option';
-import type { Flags } from './merge-options';
-import { mergeOptions } from './merge-options';
+import { type RawOption, type RawOptions, rejectOption } from './raw-option';
+import { type Flags, mergeOptions } from './merge-options';
 
 /** Parses and validates all options. An invalid one fails the command with its source and the expected form. */
 export function parseSettings(

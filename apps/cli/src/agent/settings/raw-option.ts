@@ -1,5 +1,4 @@
-import { jsonText, shorten } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { jsonText, type JsonValue, shorten } from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 
 /** The unvalidated value of an option, and its source. */

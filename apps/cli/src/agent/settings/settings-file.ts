@@ -1,15 +1,12 @@
-import { isJsonArray, isJsonObject } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, type JsonObject, type JsonValue } from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 import { FormatError } from '../../files/file-format';
 import { decodeFile } from '../../files/file-text';
 import { readConfigBytes } from '../../files/input-file';
 import { systemErrorReason } from '../../files/system-error';
 import { yamlFile } from '../../files/yaml-file';
-import type { OptionName } from './agent-options';
-import { agentOptions } from './agent-options';
-import type { RawOption, RawOptions } from './raw-option';
-import { rejectOption } from './raw-option';
+import { agentOptions, type OptionName } from './agent-options';
+import { type RawOption, type RawOptions, rejectOption } from './raw-option';
 
 const projectOptions: readonly OptionName[] = ['url', 'apiKeyFile', 'keys', 'optionalKeys', 'fallback'];
 

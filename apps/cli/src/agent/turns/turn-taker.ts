@@ -16,8 +16,15 @@ import type { Clock } from '../../../../../libs/client/src/connect';
 import type { AgentLog } from '../agent-log';
 import { formatSeconds } from '../delays';
 import { maxFailedProbes } from '../health-check';
-import type { NeededRestart, TurnCluster, TurnFailure, TurnOutcome, TurnReply, TurnValues } from './turn-messages';
-import { unknownValues } from './turn-messages';
+import {
+  type NeededRestart,
+  type TurnCluster,
+  type TurnFailure,
+  type TurnOutcome,
+  type TurnReply,
+  type TurnValues,
+  unknownValues,
+} from './turn-messages';
 import { TurnOutbox } from './turn-outbox';
 
 export interface TurnOptions {

@@ -1,13 +1,11 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { describeDistanceFromOnset, formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api, Query } from '../../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
-import { hangingIndent } from '../../terminal/terminal-text';
+import { hangingIndent, printMessage } from '../../terminal/terminal-text';
 import { describePreviewedChange } from '../shared/describe-changes';
 import { shortId } from '../change-requests/change-request';
-import { printMessage } from '../../terminal/terminal-text';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { formatTime, parsePastTime, parseRangeEnd } from '../../terminal/time-arguments';
 import { describeMissingChanges } from '../shared/removed-content';

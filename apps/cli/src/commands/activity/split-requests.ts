@@ -1,10 +1,8 @@
 // A rollout covers one project, so an edit of several projects is split into parts if some of them require stages.
 import { formatCount } from '@config-guardian/values';
 import type { ChangeOptions } from '../change-requests/change-options';
-import { describeItems, shortId } from '../change-requests/change-request';
-import type { ChangeRequestDetails } from '../change-requests/change-request';
-import { createChangeRequest, describeOpened } from '../change-requests/open-request';
-import type { RequestDraft } from '../change-requests/open-request';
+import { type ChangeRequestDetails, describeItems, shortId } from '../change-requests/change-request';
+import { createChangeRequest, describeOpened, type RequestDraft } from '../change-requests/open-request';
 import { describeRolloutStep } from '../rollouts/staged-request';
 import { loadQualifiedNames } from '../projects/project-labels';
 import type { Context } from '../shared/command';

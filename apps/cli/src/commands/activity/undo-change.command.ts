@@ -2,12 +2,10 @@ import type { Command } from 'commander';
 import { pluralize } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { type ChangeOptions, withChangeOptions } from '../change-requests/change-options';
-import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
-import type { Context } from '../shared/command';
+import { type Context, defineCommand, parsePositiveInteger, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import { loadProjectLabels } from '../projects/project-labels';
-import { applyProposal } from './proposal';
-import type { Proposal } from './proposal';
+import { applyProposal, type Proposal } from './proposal';
 
 type UndoPlan = ApiSchemas['ProposedUndoDto'];
 

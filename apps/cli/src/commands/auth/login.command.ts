@@ -2,13 +2,11 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import type { Server } from '../../api/send-request';
-import { sendRequest } from '../../api/send-request';
+import { sendRequest, type Server } from '../../api/send-request';
 import { parseTokens, requireSingleUrl, resolveServer, toStoredTokens } from '../../api/access';
 import { promptFor, readLine } from '../../terminal/prompt';
 import { hasBrowser } from './browser';
-import type { NewLogin } from './browser-login';
-import { logInWithBrowser } from './browser-login';
+import { logInWithBrowser, type NewLogin } from './browser-login';
 import { machineHeader } from './machine-name';
 
 interface Options {

@@ -1,8 +1,6 @@
-import type { Command } from 'commander';
-import { Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { noteOption } from '../shared/command';
-import type { RolloutOptions } from '../rollouts/rollout-options';
-import { confirmOption, withRolloutOptions } from '../rollouts/rollout-options';
+import { confirmOption, type RolloutOptions, withRolloutOptions } from '../rollouts/rollout-options';
 import { asRecovery, withRiskOptions } from '../shared/risky-changes';
 import { localZone } from '../../terminal/local-zone';
 import { parseFutureTime } from '../../terminal/time-arguments';

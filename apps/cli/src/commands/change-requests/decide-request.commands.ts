@@ -2,8 +2,7 @@ import type { Command } from 'commander';
 import type { Query } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import { confirm } from '../../terminal/prompt';
-import { defineCommand, noteOption, withContext } from '../shared/command';
-import type { Context } from '../shared/command';
+import { type Context, defineCommand, noteOption, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import type { Examples } from '../../terminal/examples';
 import { withRiskOptions, yesOption } from '../shared/risky-changes';
@@ -11,8 +10,14 @@ import { confirmOption } from '../rollouts/rollout-options';
 import { warnAboutRollout } from '../rollouts/rollout-warnings';
 import { describeRolloutStep } from '../rollouts/staged-request';
 import { warnAboutAffectedRequests } from './affected-requests';
-import { describeRequest, describeSafeguardBlock, describeUpdateHint, shortId, showItems } from './change-request';
-import type { ChangeRequestDetails } from './change-request';
+import {
+  type ChangeRequestDetails,
+  describeRequest,
+  describeSafeguardBlock,
+  describeUpdateHint,
+  shortId,
+  showItems,
+} from './change-request';
 import { findRequest } from './find-request';
 import type { ChangesetItem } from './open-request';
 import { formatTime } from '../../terminal/time-arguments';

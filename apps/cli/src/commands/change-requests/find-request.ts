@@ -1,5 +1,4 @@
-import type { Api } from '../../api/api';
-import { isId } from '../../api/api';
+import { type Api, isId } from '../../api/api';
 import { abortCommand } from '../../terminal/command-error';
 import { hangingIndent } from '../../terminal/terminal-text';
 import type { ChangeRequest, ChangeRequestDetails } from './change-request';

@@ -1,10 +1,8 @@
-import type { Command } from 'commander';
-import { Option, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
-import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
-import type { Context } from '../shared/command';
+import { type Context, defineCommand, parsePositiveInteger, withContext } from '../shared/command';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import {
   allEnvironmentsOption,
@@ -14,10 +12,8 @@ import {
   requireNoScope,
   requireScope,
 } from '../shared/sibling-environments';
-import type { Project } from '../../api/find-project';
-import { findProject } from '../../api/find-project';
+import { findProject, type Project } from '../../api/find-project';
 import { findByPattern } from '../../api/project-pattern';
-import type { SettingsKind, WriteMode } from '../shared/many-projects';
 import {
   changeSettings,
   confirmPatternOption,
@@ -26,7 +22,9 @@ import {
   modeForMany,
   projectOrPatternHelp,
   requireProjectName,
+  type SettingsKind,
   weakenOption,
+  type WriteMode,
 } from '../shared/many-projects';
 import { warnIfProjectLacksApprovers, nameApprovers } from './approvers';
 import { warnAboutBlockedRequests } from './remaining-requests';

@@ -1,7 +1,6 @@
 // Reports the change requests that a command has left as they were, or has affected as a side effect.
 import type { Context } from '../shared/command';
-import { shortId } from './change-request';
-import type { ChangeRequest } from './change-request';
+import { type ChangeRequest, shortId } from './change-request';
 import { warnAboutFailedCheck } from './failed-checks';
 import { listPending } from './find-request';
 import { formatTime } from '../../terminal/time-arguments';

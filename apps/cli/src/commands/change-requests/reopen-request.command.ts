@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { defineCommand, withContext } from '../shared/command';
-import type { ChangeRequestDetails } from './change-request';
-import { describeRequest, shortId } from './change-request';
+import { type ChangeRequestDetails, describeRequest, shortId } from './change-request';
 import { findRequest } from './find-request';
 
 /** A subcommand of `cg requests`. */

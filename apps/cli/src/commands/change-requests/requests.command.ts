@@ -1,20 +1,16 @@
 import { formatApprovals } from '@config-guardian/values';
-import type { Command } from 'commander';
-import { Option } from 'commander';
+import { type Command, Option } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { asSubcommand, defineCommand, withContext } from '../shared/command';
-import type { Project } from '../../api/find-project';
-import { findProject } from '../../api/find-project';
+import { findProject, type Project } from '../../api/find-project';
 import { formatStages } from '../rollouts/stages';
 import { loadUserNames } from '../shared/user-names';
-import { commentCommand, commentsPath, deleteCommentCommand, describeComments } from './comment.commands';
-import type { Comment } from './comment.commands';
+import { type Comment, commentCommand, commentsPath, deleteCommentCommand, describeComments } from './comment.commands';
 import { expireCommand, updateCommand } from './decide-request.commands';
 import { findRequest, listPending } from './find-request';
 import { reopenCommand } from './reopen-request.command';
 import { formatTime } from '../../terminal/time-arguments';
-import type { ChangeRequest } from './change-request';
-import { describeRequest, describeState, shortId } from './change-request';
+import { type ChangeRequest, describeRequest, describeState, shortId } from './change-request';
 
 interface Options {
   readonly state?: ChangeRequest['state'] | 'all';

@@ -1,14 +1,12 @@
 import tab from '@bomb.sh/tab/commander';
 import type { Command } from 'commander';
 import type { Page } from '../../api/api-schemas';
-import type { Context } from '../shared/command';
-import { createContext } from '../shared/command';
+import { type Context, createContext } from '../shared/command';
 import { withExamples } from '../../terminal/examples';
 import { escapeControls } from '../../terminal/terminal-text';
 import { listPending } from '../change-requests/find-request';
 import { shortId } from '../change-requests/change-request';
-import type { RolloutSummary } from '../rollouts/rollout';
-import { rolloutId } from '../rollouts/rollout';
+import { rolloutId, type RolloutSummary } from '../rollouts/rollout';
 
 /** The fields of any listed resource that can be offered as a completion. */
 interface Candidate {

@@ -1,5 +1,4 @@
-import { tokensOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, tokensOf } from '@config-guardian/values';
 import { patchForEdit, patchForSet } from './config-patch';
 import { withValue } from '../../api/config-path';
 

@@ -5,12 +5,15 @@ import {
   isJsonArray,
   isJsonObject,
   isSameJsonValue,
+  isSecretOrTemplate,
+  type JsonObject,
+  type JsonValue,
+  type MaybeJson,
   mergesByLines,
+  type PatchOperation,
   pointerOf,
   valueAt,
-  isSecretOrTemplate,
 } from '@config-guardian/values';
-import type { JsonObject, JsonValue, MaybeJson, PatchOperation } from '@config-guardian/values';
 import type { ChangesetItem } from '../change-requests/open-request';
 
 /** The server's limit for one patch. */

@@ -1,5 +1,12 @@
-import { isJsonArray, isJsonObject, pointerOf, valueAt, isSecretOrTemplate } from '@config-guardian/values';
-import type { JsonValue, MaybeJson } from '@config-guardian/values';
+import {
+  isJsonArray,
+  isJsonObject,
+  isSecretOrTemplate,
+  type JsonValue,
+  type MaybeJson,
+  pointerOf,
+  valueAt,
+} from '@config-guardian/values';
 import type { ConfigPath } from '../../api/config-path';
 
 const isNested = (value: MaybeJson): boolean =>

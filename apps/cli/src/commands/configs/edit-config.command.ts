@@ -7,20 +7,18 @@ import {
   applyMergedEdits,
   formatOfFileName,
   isSameJsonValue,
+  type JsonValue,
   mergeConcurrentEdits,
   mergeDocuments,
   mergeTextContents,
   pluralize,
   textOf,
 } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { ApiError } from '../../api/api-error';
 import { confirm as askUser } from '../../terminal/prompt';
-import type { Context } from '../shared/command';
-import { defineCommand, withContext } from '../shared/command';
-import type { Signal } from '../../terminal/signals';
-import { toShellExitCode, withSignalHandler } from '../../terminal/signals';
+import { type Context, defineCommand, withContext } from '../shared/command';
+import { type Signal, toShellExitCode, withSignalHandler } from '../../terminal/signals';
 import { exitCodes, abortCommand } from '../../terminal/command-error';
 import { hangingIndent, printMessage, terminalText, toLines } from '../../terminal/terminal-text';
 import { fileFormats, readConfigFile } from '../../files/file-formats';
@@ -31,15 +29,13 @@ import { replaceFile } from '../../files/replace-file';
 import { systemErrorReason } from '../../files/system-error';
 import { remindToPromote } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
-import type { ChangeOptions } from '../change-requests/change-options';
-import { withChangeOptions } from '../change-requests/change-options';
+import { type ChangeOptions, withChangeOptions } from '../change-requests/change-options';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { yesOption } from '../shared/risky-changes';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { patchForEdit } from './config-patch';
 import { requireKey } from '../../api/config-path';
-import type { StoredConfig } from '../shared/stored-config';
-import { configUrlPath, requireConfig, holdsPlainData } from '../shared/stored-config';
+import { configUrlPath, holdsPlainData, requireConfig, type StoredConfig } from '../shared/stored-config';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { findNewPasswords, offerSecrets } from '../secrets/offer-secrets';
 import { findPasswordFields } from '../secrets/secret-fields';

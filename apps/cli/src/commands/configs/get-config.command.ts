@@ -1,13 +1,11 @@
-import type { Command } from 'commander';
-import { Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { jsonText, textOf } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import { parseConfigPath, requireValueAt } from '../../api/config-path';
 import { describeLink } from '../shared/linked-configs';
-import type { StoredConfig } from '../shared/stored-config';
-import { configUrlPath, requireConfig } from '../shared/stored-config';
+import { configUrlPath, requireConfig, type StoredConfig } from '../shared/stored-config';
 
 interface Options {
   readonly raw?: true;

@@ -1,5 +1,4 @@
-import { pointerOf, tokensOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, pointerOf, tokensOf } from '@config-guardian/values';
 import { typeBySchema } from '@config-guardian/values/formats';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';

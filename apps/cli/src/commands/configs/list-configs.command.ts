@@ -1,7 +1,5 @@
-import type { Command } from 'commander';
-import { Option } from 'commander';
-import type { Context } from '../shared/command';
-import { defineCommand, asOfOption, withContext } from '../shared/command';
+import { type Command, Option } from 'commander';
+import { asOfOption, type Context, defineCommand, withContext } from '../shared/command';
 import type { Project } from '../../api/find-project';
 import { ownerOf } from '../shared/linked-configs';
 import { loadUserNames } from '../shared/user-names';

@@ -1,18 +1,24 @@
-import type { FormatName, JsonValue } from '@config-guardian/values';
 import {
+  type FormatName,
   formatOfFileName,
+  type JsonValue,
+  placeholderNames,
   specialSpaceInName,
   textOf,
-  placeholderNames,
   tooLargeMessage,
 } from '@config-guardian/values';
-import { findEnvReferences, parseEnv } from '@config-guardian/values/formats';
-import type { EnvReference } from '@config-guardian/values/formats';
+import { type EnvReference, findEnvReferences, parseEnv } from '@config-guardian/values/formats';
 import type { ExpandOptions } from '../shared/expand-options';
 import { abortCommand } from '../../terminal/command-error';
 import { printMessage, toLines } from '../../terminal/terminal-text';
-import type { FileValue } from '../../files/file-formats';
-import { createLineFinder, decodeConfigFile, fileFormats, readConfigFile, textAdvice } from '../../files/file-formats';
+import {
+  createLineFinder,
+  decodeConfigFile,
+  fileFormats,
+  type FileValue,
+  readConfigFile,
+  textAdvice,
+} from '../../files/file-formats';
 import { FormatError } from '../../files/file-format';
 import { describeInput, readInput, requireStorableSize } from '../../files/input-file';
 import { findLostSyntax } from '../../files/lost-syntax';

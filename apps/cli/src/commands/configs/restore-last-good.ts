@@ -1,8 +1,7 @@
 import type { ApiSchemas } from '../../api/api-schemas';
 import { abortCommand, exitCodes } from '../../terminal/command-error';
 import { escapeControls } from '../../terminal/terminal-text';
-import { applyProposal } from '../activity/proposal';
-import type { Proposal } from '../activity/proposal';
+import { applyProposal, type Proposal } from '../activity/proposal';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { listNames } from '../rollouts/rollout';
 import type { Context } from '../shared/command';

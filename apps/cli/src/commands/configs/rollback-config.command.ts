@@ -1,7 +1,6 @@
 import { type Command, Option } from 'commander';
 import { formatCount, isSameJsonValue, shorten, removalLabels } from '@config-guardian/values';
-import { applyProposal } from '../activity/proposal';
-import type { Proposal } from '../activity/proposal';
+import { applyProposal, type Proposal } from '../activity/proposal';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
 import {
@@ -12,10 +11,8 @@ import {
   requireNoneActive,
 } from '../rollouts/active-rollouts';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
-import { applyOneOrOpenRequest } from '../change-requests/open-request';
-import type { ChangesetItem } from '../change-requests/open-request';
-import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../shared/command';
-import type { Context } from '../shared/command';
+import { applyOneOrOpenRequest, type ChangesetItem } from '../change-requests/open-request';
+import { asOfOption, type Context, defineCommand, parsePositiveInteger, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import { type LinkedConfig, requireNoneSkipped } from '../shared/linked-configs';
 import { remindToPromote } from '../shared/sibling-environments';
@@ -24,10 +21,8 @@ import { reportChangedSecrets, requireNoLaterRotation } from '../secrets/changed
 import { restoreLastGood } from './restore-last-good';
 import { requireKey } from '../../api/config-path';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
-import { listRevisions } from '../shared/revisions';
-import type { Revision } from '../shared/revisions';
-import { findConfig, configUrlPath, holdsPlainData } from '../shared/stored-config';
-import type { StoredConfig } from '../shared/stored-config';
+import { listRevisions, type Revision } from '../shared/revisions';
+import { configUrlPath, findConfig, holdsPlainData, type StoredConfig } from '../shared/stored-config';
 
 interface Options extends ChangeOptions {
   readonly withSchema?: true;

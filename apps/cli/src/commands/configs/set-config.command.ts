@@ -1,36 +1,33 @@
-import type { Command } from 'commander';
-import { Option } from 'commander';
+import { type Command, Option } from 'commander';
 import {
   fieldNameOf,
+  findLostContent,
+  type FormatName,
   formatNames,
   hasTemplateConstructs,
   isJsonArray,
   isSameJsonValue,
   jsonText,
+  type JsonValue,
+  placeholderNames,
   pointerOf,
   shorten,
   textOf,
   tokensOf,
   valueAt,
-  placeholderNames,
-  findLostContent,
 } from '@config-guardian/values';
-import type { FormatName, JsonValue } from '@config-guardian/values';
 import { guessTypes, withKeptReferences } from '@config-guardian/values/formats';
-import type { Context } from '../shared/command';
-import { defineCommand, withContext } from '../shared/command';
+import { type Context, defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import type { ChangeOptions } from '../change-requests/change-options';
-import { hasTime, withChangeOptions } from '../change-requests/change-options';
+import { type ChangeOptions, hasTime, withChangeOptions } from '../change-requests/change-options';
 import { findSchedules } from '../change-requests/affected-requests';
 import type { ChangeRequestDetails } from '../change-requests/change-request';
-import type { ChangesetItem } from '../change-requests/open-request';
 import { formatTime } from '../../terminal/time-arguments';
 import type { Query } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Project } from '../../api/find-project';
 import { patchForSet } from './config-patch';
-import { applyOneOrOpenRequest } from '../change-requests/open-request';
+import { applyOneOrOpenRequest, type ChangesetItem } from '../change-requests/open-request';
 import { createCandidateRisk, listActiveRollouts, requireNoneActive } from '../rollouts/active-rollouts';
 import { requireSecret } from '../shared/missing-secrets';
 import { type Advice, withAdvice, yesOption } from '../shared/risky-changes';
@@ -47,25 +44,22 @@ import { withSecretFields } from '../secrets/store-secret-fields';
 import { findInferredSchema, inferredSchemaOf, withInferredSchema } from './inferred-schema';
 import { offerAnyJsonSchema } from './any-json-schema';
 import { toStoredValue } from './value-to-store';
-import type { ConfigPath } from '../../api/config-path';
-import { parseConfigPath, withValue } from '../../api/config-path';
+import { type ConfigPath, parseConfigPath, withValue } from '../../api/config-path';
 import { remindToPromote } from '../shared/sibling-environments';
 import { findSchema, describeAvailableSchemas } from './find-schema';
-import type { InputValue } from './read-value';
-import { readValue } from './read-value';
-import type { StoredConfig } from '../shared/stored-config';
+import { type InputValue, readValue } from './read-value';
 import {
+  configUrlPath,
   describeDeletion,
   findBaseConfig,
   findConfig,
-  configUrlPath,
-  requireConfig,
   holdsPlainData,
+  requireConfig,
+  type StoredConfig,
 } from '../shared/stored-config';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { describeUnquotedJson } from './consul-warnings';
-import type { ValueDestination } from './infer-types';
-import { wholeContent } from './infer-types';
+import { type ValueDestination, wholeContent } from './infer-types';
 import { previewNewConfigs } from '../change-requests/write-preview';
 import { findNewPasswords, offerSecrets } from '../secrets/offer-secrets';
 

@@ -1,14 +1,12 @@
 import type { Command } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
-import type { Context } from '../shared/command';
-import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
+import { type Context, defineCommand, parsePositiveInteger, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import { loadUserNames } from '../shared/user-names';
 import { requireKey } from '../../api/config-path';
 import { describeChanges, describeSchemas } from '../shared/describe-changes';
 import { ownerOf } from '../shared/linked-configs';
-import type { Revision } from '../shared/revisions';
-import { listRevisions } from '../shared/revisions';
+import { listRevisions, type Revision } from '../shared/revisions';
 import { configUrlPath, requireConfig } from '../shared/stored-config';
 
 interface Options {

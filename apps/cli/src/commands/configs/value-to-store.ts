@@ -1,10 +1,8 @@
-import { isJsonObject, isSecretOrTemplate } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonObject, isSecretOrTemplate, type JsonValue } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { abortCommand } from '../../terminal/command-error';
-import type { ValueDestination } from './infer-types';
-import { inferTypes } from './infer-types';
+import { inferTypes, type ValueDestination } from './infer-types';
 import type { InputValue } from './read-value';
 
 /** Returns the input, typed by the schema. A file's name alone never makes text of a config that holds values. */

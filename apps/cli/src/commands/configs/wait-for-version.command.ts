@@ -1,13 +1,11 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Command } from 'commander';
-import { Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { adviseOnBlockers, countInstances, formatApp, formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas, Page } from '../../api/api-schemas';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
-import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../shared/command';
-import type { Context } from '../shared/command';
+import { type Context, defineCommand, parseDurationMs, parsePositiveInteger, withContext } from '../shared/command';
 import { describeRestarts, fetchInstances, type Instances } from './pending-restarts';
 import { describeTurns, isStopped, requireNotStopped, selectRestarts, trackProgress } from './restart-turns';
 import {

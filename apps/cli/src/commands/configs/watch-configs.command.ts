@@ -1,7 +1,13 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { findSecretReferences, formatCount, isSameJsonValue, jsonText, parseStored } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import {
+  findSecretReferences,
+  formatCount,
+  isSameJsonValue,
+  jsonText,
+  type JsonValue,
+  parseStored,
+} from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import { ApiError } from '../../api/api-error';

@@ -1,5 +1,4 @@
-import { fieldNameOf, maskChange, overridesIn, textOf } from '@config-guardian/values';
-import type { MaybeJson } from '@config-guardian/values';
+import { fieldNameOf, maskChange, type MaybeJson, overridesIn, textOf } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { formatShortValue, formatShortValuePair } from '../shared/output';
 import type { Lines } from '../../terminal/terminal-text';

@@ -2,16 +2,12 @@ import type { Command } from 'commander';
 import type { Api } from '../../api/api';
 import { warnIfProjectLacksApprovers } from '../change-requests/approvers';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
-import type { Context } from '../shared/command';
-import { defineCommand, defineGroup, withContext } from '../shared/command';
+import { type Context, defineCommand, defineGroup, withContext } from '../shared/command';
 import { quoteForShell } from '../../terminal/shell-quoting';
-import type { Project } from '../../api/find-project';
-import { findEnvironment } from '../../api/find-project';
-import type { CreatedProject } from '../projects/show-copy';
-import { showCopy } from '../projects/show-copy';
+import { findEnvironment, type Project } from '../../api/find-project';
+import { type CreatedProject, showCopy } from '../projects/show-copy';
 import { showKey } from '../projects/show-key';
-import type { IfMissingOptions } from '../shared/if-missing';
-import { ifMissingOption, unlessExisting } from '../shared/if-missing';
+import { ifMissingOption, type IfMissingOptions, unlessExisting } from '../shared/if-missing';
 import { formatProtected, listAllEnvironments } from '../shared/sibling-environments';
 
 export const environmentsCommand = (): Command =>

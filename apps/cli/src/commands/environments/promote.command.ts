@@ -4,8 +4,7 @@ import { ApiError } from '../../api/api-error';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../../api/policy-errors';
 import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
-import { withChangeOptions } from '../change-requests/change-options';
-import type { ChangeOptions } from '../change-requests/change-options';
+import { type ChangeOptions, withChangeOptions } from '../change-requests/change-options';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import {
   type RequestDraft,
@@ -16,16 +15,14 @@ import {
 import { publishInPhases, requirePossible, toPhases } from '../rollouts/phases';
 import { requireOneRollout } from '../rollouts/start-rollout';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
-import { defineCommand, withContext } from '../shared/command';
-import type { Context } from '../shared/command';
+import { type Context, defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { parseConfigPath } from '../../api/config-path';
 import { describeChanges, describeSchemas } from '../shared/describe-changes';
 import { describeInstances } from '../deletions/deletion-preview';
-import { findEnvironment } from '../../api/find-project';
-import type { Project } from '../../api/find-project';
+import { findEnvironment, type Project } from '../../api/find-project';
 import { missingSecretHints } from '../shared/missing-secrets';
 import { yesOption } from '../shared/risky-changes';
 import { planFields } from './promoted-fields';

@@ -1,15 +1,17 @@
 import { isAtOrBelow, textOf, isMissingInBase } from '@config-guardian/values';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import { quoteForShell } from '../../terminal/shell-quoting';
-import { hangingIndent } from '../../terminal/terminal-text';
-import type { Lines } from '../../terminal/terminal-text';
+import { hangingIndent, type Lines } from '../../terminal/terminal-text';
 import { formatTime } from '../../terminal/time-arguments';
 import { localZone } from '../../terminal/local-zone';
 import type { Context } from '../shared/command';
-import { describeKeptOverride, formatOverrideListItem, describeRemovedOverride } from './describe-overrides';
-import type { Override } from './describe-overrides';
-import { compareFields } from './promoted-fields';
-import type { Sides } from './promoted-fields';
+import {
+  describeKeptOverride,
+  describeRemovedOverride,
+  formatOverrideListItem,
+  type Override,
+} from './describe-overrides';
+import { compareFields, type Sides } from './promoted-fields';
 import type { Finding } from '../shared/risky-changes';
 
 /** `kept` lists the overrides that survive the promotion, and `ended` lists those that it removes. */

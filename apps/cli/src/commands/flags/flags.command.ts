@@ -2,11 +2,11 @@ import type { Command } from 'commander';
 import {
   describeAudience,
   findSecretReferences,
+  type Flag,
   flagFormatAdvice,
   flagOf,
   parseFlagPath,
 } from '@config-guardian/values';
-import type { Flag } from '@config-guardian/values';
 import { bucketOf, isFlagOn } from '../../../../../libs/client/src/common/flag-rule';
 import { requireKey, requireValueAt } from '../../api/config-path';
 import { abortCommand } from '../../terminal/command-error';

@@ -9,18 +9,17 @@ import {
   isJsonObject,
   isSameJsonValue,
   jsonText,
+  type JsonValue,
   MalformedJson,
   parseJson,
   UnrepresentableJson,
 } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
 import { guessTypes, parseProperties, readProperties } from '@config-guardian/values/formats';
 import { readYaml, YamlSyntaxError } from '@config-guardian/values/yaml';
 import { renderDocument } from '../../agent/consul/render-document';
 import { abortCommand } from '../../terminal/command-error';
 import { FormatError } from '../../files/file-format';
-import type { EntryForm } from './entry-forms';
-import { formsName } from './entry-forms';
+import { type EntryForm, formsName } from './entry-forms';
 import type { ImportedConfig } from './import-result';
 import { untypedSchema } from './untyped-schema';
 

@@ -2,8 +2,7 @@
 import { findSecretReferences, isSameJsonValue, templateText, textOf, inferSchema } from '@config-guardian/values';
 import { FormatError } from '../../files/file-format';
 import { renderConfigFile } from '../../files/file-formats';
-import type { FileMapping } from '../gitops/directory/file-mappings';
-import { formatMappings, mappingsFileName } from '../gitops/directory/file-mappings';
+import { type FileMapping, formatMappings, mappingsFileName } from '../gitops/directory/file-mappings';
 import { parseConfigFile } from '../gitops/directory/local-configs';
 import { importFolderName, proposedSchemaName } from '../gitops/plan/proposed-schemas';
 import type { EarlierKeys } from './config-keys';

@@ -3,20 +3,22 @@ import {
   appendToken,
   findPlainReplacements,
   findSecretReferences,
+  type FormatName,
   getOwnField,
   hasTemplateConstructs,
   isJsonArray,
   isJsonObject,
   isSameJsonValue,
+  isSecretOrTemplate,
+  type JsonValue,
+  type MaybeJson,
   parseTemplate,
   scalarToString,
   splitLines,
   templateText,
   textOf,
   valueAt,
-  isSecretOrTemplate,
 } from '@config-guardian/values';
-import type { FormatName, JsonValue, MaybeJson } from '@config-guardian/values';
 import { FormatError } from '../../files/file-format';
 import { readConfigFile, renderConfigFile } from '../../files/file-formats';
 import type { KeptSecret, MergeOutcome } from './merge-edits';

@@ -1,6 +1,13 @@
 // Combines a new import of a file with the edits that were made to the file since the last import.
-import { isJsonArray, isJsonObject, mergeDocuments, referencedSecretName } from '@config-guardian/values';
-import type { FormatName, JsonValue, Override } from '@config-guardian/values';
+import {
+  type FormatName,
+  isJsonArray,
+  isJsonObject,
+  type JsonValue,
+  mergeDocuments,
+  type Override,
+  referencedSecretName,
+} from '@config-guardian/values';
 import { FormatError } from '../../files/file-format';
 import { readConfigFile, renderConfigFile } from '../../files/file-formats';
 import { mergeText } from '../gitops/plan/merge-text';

@@ -2,11 +2,11 @@ import {
   appendToken,
   isJsonArray,
   isJsonObject,
+  isSecretOrTemplate,
+  type JsonValue,
   looksLikePassword,
   scalarToString,
-  isSecretOrTemplate,
 } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
 import type { ImportedConfig, ImportNote } from './import-result';
 
 /** `name = value`, `"name": "value"` or `<name>value`, in a text. */

@@ -1,5 +1,4 @@
-import { isJsonArray, isJsonObject } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, type JsonObject, type JsonValue } from '@config-guardian/values';
 
 /**
  * Proposes a schema for values that are strings in their source, so that their types are only guesses: `1.7` may become

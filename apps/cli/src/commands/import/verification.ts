@@ -1,7 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
-import { formatCount, isJsonArray, isJsonObject, jsonText, isSecretOrTemplate } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import {
+  formatCount,
+  isJsonArray,
+  isJsonObject,
+  isSecretOrTemplate,
+  jsonText,
+  type JsonValue,
+} from '@config-guardian/values';
 import type { ConfigSet } from '@config-guardian/protocols';
 import { ApiError, parseResponse } from '../../api/api-error';
 import { sendRequest } from '../../api/send-request';

@@ -2,8 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { findSecretReferences } from '@config-guardian/values';
-import type { FormatName } from '@config-guardian/values';
+import { findSecretReferences, type FormatName } from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 import { makeFolder } from '../../files/make-folder';
 import { replaceFile } from '../../files/replace-file';
@@ -14,8 +13,7 @@ import { describeBadTarget, listDirectory } from '../gitops/directory/local-conf
 import { importFolderName } from '../gitops/plan/proposed-schemas';
 import type { FolderFiles } from './folder-files';
 import { findOrphanedSecrets, hasNewValues, keepSecrets, readContent } from './keep-secrets';
-import type { KeptSecret, MergeOutcome } from './merge-edits';
-import { mergeEdits } from './merge-edits';
+import { type KeptSecret, mergeEdits, type MergeOutcome } from './merge-edits';
 
 /** Lists what the last import wrote, in the format of `sha256sum`. It distinguishes edits from changes to the source. */
 const checksumsName = `${importFolderName}/checksums`;

@@ -1,6 +1,12 @@
 // Decides what the new configs contain. A service gets exactly the text of its file, whatever the type of a value.
-import { getOwnField, inferSchema, pointerOf, tokensOf } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
+import {
+  getOwnField,
+  inferSchema,
+  type JsonObject,
+  type JsonValue,
+  pointerOf,
+  tokensOf,
+} from '@config-guardian/values';
 import { guessType } from '@config-guardian/values/formats';
 import type { Api } from '../../api/api';
 import type { InputError } from '../../api/api-error';

@@ -5,16 +5,14 @@ import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
-import type { ChangesetItem } from '../change-requests/open-request';
-import { createChangeRequest, describeOpened } from '../change-requests/open-request';
+import { type ChangesetItem, createChangeRequest, describeOpened } from '../change-requests/open-request';
 import { findInferredSchema } from '../configs/inferred-schema';
 import type { CreatedProject } from '../projects/show-copy';
 import type { Context } from '../shared/command';
 import { secretsPath } from '../shared/secrets';
 import { inferCommonSchema } from './config-contents';
 import { configKey } from './env-files';
-import type { Target } from './existing-setup';
-import { secretPrefix } from './existing-setup';
+import { secretPrefix, type Target } from './existing-setup';
 import type { Plan } from './init-plan';
 import { addToGitignore, createFile, formatAgentFile } from './local-files';
 

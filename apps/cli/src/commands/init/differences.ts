@@ -6,8 +6,7 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import { sendRequest } from '../../api/send-request';
 import { toEnvVariables } from '../../files/env-variables';
 import { configKey } from './env-files';
-import type { Target } from './existing-setup';
-import { secretPrefix } from './existing-setup';
+import { secretPrefix, type Target } from './existing-setup';
 import { readKeyFile } from './local-files';
 
 /** Reads as the service does, because only an API key gets the values of secrets. */

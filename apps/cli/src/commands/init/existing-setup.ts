@@ -1,23 +1,18 @@
 // Reads what exists already, on the server and in the working directory, and refuses what `cg init` could not finish.
-import { findNameProblem } from '@config-guardian/values';
-import type { JsonObject } from '@config-guardian/values';
+import { findNameProblem, type JsonObject } from '@config-guardian/values';
 import { readOptionsFile } from '../../agent/settings/settings-file';
 import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
-import type { Project } from '../../api/find-project';
-import { listVisibleProjects } from '../../api/find-project';
+import { listVisibleProjects, type Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
 import { hasActiveRequests } from '../change-requests/affected-requests';
 import { isAdminOf } from '../projects/show-copy';
 import type { Context } from '../shared/command';
 import { listSecrets } from '../shared/secrets';
 import { listAllEnvironments } from '../shared/sibling-environments';
-import type { StoredConfig } from '../shared/stored-config';
-import { describeDeletion, findConfig } from '../shared/stored-config';
-import type { EnvFile } from './env-files';
-import { configKey } from './env-files';
-import type { LocalPaths } from './local-files';
-import { agentOptionsFor, hasContent, localPathsOf, readKeyFile } from './local-files';
+import { describeDeletion, findConfig, type StoredConfig } from '../shared/stored-config';
+import { configKey, type EnvFile } from './env-files';
+import { agentOptionsFor, hasContent, type LocalPaths, localPathsOf, readKeyFile } from './local-files';
 
 /** Secrets are named as `cg set env --secrets` names them. */
 export const secretPrefix = `${configKey}.`;

@@ -1,18 +1,14 @@
 // Plans what is missing, and describes it without any value.
 import { Help } from 'commander';
-import { findValueRisks, formatCount } from '@config-guardian/values';
-import type { JsonObject } from '@config-guardian/values';
+import { findValueRisks, formatCount, type JsonObject } from '@config-guardian/values';
 import { findUnsafeNames } from '../../processes/unsafe-variables';
 import { findInferredSchema } from '../configs/inferred-schema';
 import type { Context } from '../shared/command';
-import type { Finding } from '../shared/risky-changes';
-import { createRisk } from '../shared/risky-changes';
-import type { ExistingSchema, Values } from './config-contents';
-import { findCommonValues, fitToSchema, toValues } from './config-contents';
+import { createRisk, type Finding } from '../shared/risky-changes';
+import { type ExistingSchema, findCommonValues, fitToSchema, toValues, type Values } from './config-contents';
 import { configKey } from './env-files';
 import type { Setup, Target } from './existing-setup';
-import type { SecretOptions } from './secret-variables';
-import { chooseSecretNames, hasSecretName } from './secret-variables';
+import { chooseSecretNames, hasSecretName, type SecretOptions } from './secret-variables';
 
 const lineWidth = 100;
 

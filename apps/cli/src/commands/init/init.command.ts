@@ -3,19 +3,14 @@ import type { Command } from 'commander';
 import { compareEnvironments } from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 import { requireConfirmation } from '../../terminal/prompt';
-import type { Context } from '../shared/command';
-import { defineCommand, withContext } from '../shared/command';
-import type { ExpandOptions } from '../shared/expand-options';
-import { expandOption, noExpandOption } from '../shared/expand-options';
+import { type Context, defineCommand, withContext } from '../shared/command';
+import { expandOption, type ExpandOptions, noExpandOption } from '../shared/expand-options';
 import { acceptOption } from '../shared/risky-changes';
-import type { Outcome } from './create-missing';
-import { createMissing, createProject } from './create-missing';
+import { createMissing, createProject, type Outcome } from './create-missing';
 import { compareAgentFile, compareVariables, findReadableSecrets } from './differences';
-import type { EnvFile } from './env-files';
-import { configKey, parseFileArguments, readEnvFile, requirePortableName } from './env-files';
+import { configKey, type EnvFile, parseFileArguments, readEnvFile, requirePortableName } from './env-files';
 import { findSetup } from './existing-setup';
-import type { Plan } from './init-plan';
-import { describePlan, findPlanRisks, isComplete, planInit } from './init-plan';
+import { describePlan, findPlanRisks, isComplete, type Plan, planInit } from './init-plan';
 import type { SecretOptions } from './secret-variables';
 
 interface Options extends ExpandOptions, SecretOptions {

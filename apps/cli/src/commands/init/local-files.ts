@@ -7,8 +7,7 @@ import type { OptionName } from '../../agent/settings/agent-options';
 import type { Server } from '../../api/send-request';
 import { decodeFile } from '../../files/file-text';
 import { findUnsafeNames } from '../../processes/unsafe-variables';
-import type { EnvFile } from './env-files';
-import { configKey } from './env-files';
+import { configKey, type EnvFile } from './env-files';
 
 export interface LocalPaths {
   readonly keyFile: string;

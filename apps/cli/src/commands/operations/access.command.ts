@@ -2,8 +2,7 @@ import type { Command } from 'commander';
 import { formatLastUse } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { formatProject } from '../activity/show-activity.command';
-import type { Context } from '../shared/command';
-import { defineCommand, withContext, withCsvOutput } from '../shared/command';
+import { type Context, defineCommand, withContext, withCsvOutput } from '../shared/command';
 
 type Access = ApiSchemas['AccessDto'];
 

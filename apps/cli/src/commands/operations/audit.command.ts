@@ -6,8 +6,14 @@ import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { abortCommand, exitCodes } from '../../terminal/command-error';
 import { formatProject, parseTimeRange } from '../activity/show-activity.command';
-import type { Context } from '../shared/command';
-import { defineCommand, defineGroup, parsePositiveInteger, withContext, withCsvOutput } from '../shared/command';
+import {
+  type Context,
+  defineCommand,
+  defineGroup,
+  parsePositiveInteger,
+  withContext,
+  withCsvOutput,
+} from '../shared/command';
 import { loadUserNames } from '../shared/user-names';
 
 type AuditRecord = ApiSchemas['AuditDto'];

@@ -5,8 +5,7 @@ import { parseStored } from '@config-guardian/values';
 import { readInput } from '../../files/input-file';
 import { abortCommand } from '../../terminal/command-error';
 import { inputLimits } from '../../terminal/input-limit';
-import type { Context } from '../shared/command';
-import { defineCommand, withContext } from '../shared/command';
+import { type Context, defineCommand, withContext } from '../shared/command';
 
 type Options = Readonly<Partial<Record<'method' | 'input', string>>>;
 

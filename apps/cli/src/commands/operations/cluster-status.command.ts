@@ -5,12 +5,9 @@ import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { sendRequest } from '../../api/send-request';
 import { abortCommand, exitCodes } from '../../terminal/command-error';
-import type { Context } from '../shared/command';
-import { defineCommand, withContext } from '../shared/command';
-import type { Cluster } from './describe-cluster';
-import { describeCluster } from './describe-cluster';
-import type { CheckedNode } from './describe-nodes';
-import { clusterIdsOf, describeClusterIds, describeReadiness } from './describe-nodes';
+import { type Context, defineCommand, withContext } from '../shared/command';
+import { type Cluster, describeCluster } from './describe-cluster';
+import { type CheckedNode, clusterIdsOf, describeClusterIds, describeReadiness } from './describe-nodes';
 
 export const statusCommand = (): Command =>
   defineCommand('status', 'Show the leader and the health of each node. Exits with 1 if there is a problem', [

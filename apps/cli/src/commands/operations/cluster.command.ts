@@ -3,8 +3,7 @@ import { abortCommand } from '../../terminal/command-error';
 import { requireConfirmation } from '../../terminal/prompt';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
 import { statusCommand } from './cluster-status.command';
-import type { Cluster } from './describe-cluster';
-import { describeCluster, sharedDatabaseNote, sharesDatabase } from './describe-cluster';
+import { type Cluster, describeCluster, sharedDatabaseNote, sharesDatabase } from './describe-cluster';
 
 export const clusterCommand = (): Command =>
   defineGroup('cluster', 'Check and manage nodes', [statusCommand(), addCommand(), promoteCommand(), removeCommand()]);

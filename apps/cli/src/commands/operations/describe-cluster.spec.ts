@@ -1,5 +1,4 @@
-import type { Cluster } from './describe-cluster';
-import { describeCluster } from './describe-cluster';
+import { type Cluster, describeCluster } from './describe-cluster';
 
 type Member = Cluster['members'][number];
 

@@ -1,5 +1,4 @@
-import type { CheckedNode } from './describe-nodes';
-import { describeClusterIds } from './describe-nodes';
+import { type CheckedNode, describeClusterIds } from './describe-nodes';
 
 const aNode = (url: string, fields: Partial<CheckedNode>): CheckedNode => ({
   url,

@@ -1,15 +1,11 @@
 import type { Command } from 'commander';
-import type { Api } from '../../api/api';
-import { isId } from '../../api/api';
+import { type Api, isId } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import { findProject, listVisibleProjects } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
-import { defineCommand, withContext } from '../shared/command';
-import type { Context } from '../shared/command';
-import type { IfMissingOptions } from '../shared/if-missing';
-import { ifMissingOption, unlessExisting } from '../shared/if-missing';
-import type { CreatedProject } from './show-copy';
-import { showCopy } from './show-copy';
+import { type Context, defineCommand, withContext } from '../shared/command';
+import { ifMissingOption, type IfMissingOptions, unlessExisting } from '../shared/if-missing';
+import { type CreatedProject, showCopy } from './show-copy';
 import { showKey } from './show-key';
 
 interface Options extends IfMissingOptions {

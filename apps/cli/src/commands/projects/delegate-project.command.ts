@@ -1,9 +1,7 @@
 import type { Command } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
-import type { Project } from '../../api/find-project';
-import { findProject } from '../../api/find-project';
-import { defineCommand, withContext } from '../shared/command';
-import type { Context } from '../shared/command';
+import { findProject, type Project } from '../../api/find-project';
+import { type Context, defineCommand, withContext } from '../shared/command';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
 
 type Delegation = ApiSchemas['DelegationDto'];

@@ -1,6 +1,5 @@
 import type { Api } from '../../api/api';
-import type { Project } from '../../api/find-project';
-import { findProject } from '../../api/find-project';
+import { findProject, type Project } from '../../api/find-project';
 import { resolveNewName } from './project-names';
 
 const shop = { id: 'p1', name: 'shop', parentId: null } as Project;

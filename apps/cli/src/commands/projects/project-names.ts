@@ -1,7 +1,6 @@
 import type { Api } from '../../api/api';
 import { abortCommand } from '../../terminal/command-error';
-import type { Project } from '../../api/find-project';
-import { findProjectInName, qualifiedName } from '../../api/find-project';
+import { findProjectInName, type Project, qualifiedName } from '../../api/find-project';
 
 /** Returns the name to store for a renamed project. An environment accepts `production` and `shop/production`. */
 export async function resolveNewName(api: Api, project: Project, name: string): Promise<string> {

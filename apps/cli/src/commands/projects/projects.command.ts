@@ -2,17 +2,23 @@ import type { Command } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { defineCommand, defineGroup, parseDurationMs, withContext } from '../shared/command';
-import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
-import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
+import {
+  type DeletedResource,
+  type DeletedResourceType,
+  describeRestore,
+  findDeleted,
+  listDeleted,
+  restoreAs,
+} from '../deletions/deleted-resources';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { confirmDeletion } from '../deletions/deletion-preview';
 import { formatProtected } from '../shared/sibling-environments';
-import type { Project } from '../../api/find-project';
 import {
-  qualifiedName,
   findProject,
   labelOf,
   listVisibleProjects,
+  type Project,
+  qualifiedName,
   withoutNestedEnvironments,
 } from '../../api/find-project';
 import { acceptOption, withRiskOptions, yesOption } from '../shared/risky-changes';

@@ -1,13 +1,10 @@
-import type { Command } from 'commander';
-import { InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { requireConfirmation } from '../../terminal/prompt';
-import { defineCommand, defineGroup, parsePositiveInteger, withContext } from '../shared/command';
-import type { Context } from '../shared/command';
+import { type Context, defineCommand, defineGroup, parsePositiveInteger, withContext } from '../shared/command';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
-import type { Project } from '../../api/find-project';
-import { findProject } from '../../api/find-project';
+import { findProject, type Project } from '../../api/find-project';
 
 type Policy = ApiSchemas['RetentionDto'];
 

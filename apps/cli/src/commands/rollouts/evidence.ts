@@ -1,6 +1,5 @@
 // Prints the evidence of a rollout.
-import { formatApp, formatLevel, formatSample, levelOf } from '@config-guardian/values';
-import type { MeasuredCounts } from '@config-guardian/values';
+import { formatApp, formatLevel, formatSample, levelOf, type MeasuredCounts } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { formatTable } from '../../terminal/table';
 

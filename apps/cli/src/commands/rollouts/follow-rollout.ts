@@ -3,14 +3,11 @@ import { formatTimeSpan } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import { ConnectionError } from '../../api/connection-error';
 import { withFlagNames } from '../../api/policy-errors';
-import type { ChangeRequestDetails } from '../change-requests/change-request';
-import { describeUpdateHint, shortId } from '../change-requests/change-request';
+import { type ChangeRequestDetails, describeUpdateHint, shortId } from '../change-requests/change-request';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import type { Signal } from '../../terminal/signals';
-import { dieBySignal, isStopSignal, withSignalHandler } from '../../terminal/signals';
+import { dieBySignal, isStopSignal, type Signal, withSignalHandler } from '../../terminal/signals';
 import { describeNewWarnings } from './evidence';
-import type { Rollout } from './rollout';
 import {
   describeBystanders,
   describeCurrentStage,
@@ -19,8 +16,9 @@ import {
   describeHolderCounts,
   describeStage,
   hasEnded,
-  rolloutId,
   listNames,
+  type Rollout,
+  rolloutId,
 } from './rollout';
 
 export interface RolloutContext extends Pick<Context, 'api' | 'out' | 'targetFlags'> {

@@ -1,8 +1,6 @@
-import type { Command } from 'commander';
-import { Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { abortCommand } from '../../terminal/command-error';
-import type { Check, Stage } from './stages';
-import { parseCheck, parseStages } from './stages';
+import { type Check, parseCheck, parseStages, type Stage } from './stages';
 
 export interface RolloutOptions {
   /** `true` selects the project's default stages. */

@@ -1,24 +1,26 @@
 import type { Command } from 'commander';
 import { ApiError } from '../../api/api-error';
-import { shortId } from '../change-requests/change-request';
-import type { ChangeRequestDetails } from '../change-requests/change-request';
+import { type ChangeRequestDetails, shortId } from '../change-requests/change-request';
 import { requireUpToDate } from '../change-requests/decide-request.commands';
 import { findRequest } from '../change-requests/find-request';
 import { fetchProjectLabels } from '../change-requests/requests.command';
 import { formatTime } from '../../terminal/time-arguments';
-import type { Context } from '../shared/command';
-import { defineCommand, defineGroup, noteOption, parsePositiveInteger, withContext } from '../shared/command';
+import {
+  type Context,
+  defineCommand,
+  defineGroup,
+  noteOption,
+  parsePositiveInteger,
+  withContext,
+} from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import type { Examples } from '../../terminal/examples';
-import type { Project } from '../../api/find-project';
-import { findProject, qualifiedName } from '../../api/find-project';
+import { findProject, type Project, qualifiedName } from '../../api/find-project';
 import { loadUserNames } from '../shared/user-names';
 import { awaitChangeRequest, describeFollowHint, followRollout, hasStarted, withExitNotice } from './follow-rollout';
 import { findLinkedRollout, listWithShared } from './linked-rollouts';
-import type { Rollout } from './rollout';
-import { describeEnd, describeRollout, rolloutId } from './rollout';
-import type { RolloutOptions } from './rollout-options';
-import { detachOption, unstagedOption } from './rollout-options';
+import { describeEnd, describeRollout, type Rollout, rolloutId } from './rollout';
+import { detachOption, type RolloutOptions, unstagedOption } from './rollout-options';
 import { warnAboutRollout } from './rollout-warnings';
 import { reportStarted, showDiff, startRollout } from './start-rollout';
 

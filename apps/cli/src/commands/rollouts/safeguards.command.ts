@@ -4,10 +4,8 @@ import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { shortId } from '../change-requests/change-request';
-import { defineCommand, withContext } from '../shared/command';
+import { type Context, defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import type { Context } from '../shared/command';
-import type { SettingsKind, WriteMode } from '../shared/many-projects';
 import {
   changeSettings,
   confirmPatternOption,
@@ -16,7 +14,9 @@ import {
   modeForMany,
   projectOrPatternHelp,
   requireProjectName,
+  type SettingsKind,
   weakenOption,
+  type WriteMode,
 } from '../shared/many-projects';
 import type { Output } from '../shared/output';
 import {
@@ -27,14 +27,11 @@ import {
   requireNoScope,
   requireScope,
 } from '../shared/sibling-environments';
-import { findProject } from '../../api/find-project';
-import type { Project } from '../../api/find-project';
+import { findProject, type Project } from '../../api/find-project';
 import { findByPattern } from '../../api/project-pattern';
 import { addStagesOption, checkOption } from './rollout-options';
-import { formatCheck, formatStages } from './stages';
-import type { Check, Stage } from './stages';
-import { fetchSafeguards } from './start-rollout';
-import type { Safeguards } from './start-rollout';
+import { type Check, formatCheck, formatStages, type Stage } from './stages';
+import { fetchSafeguards, type Safeguards } from './start-rollout';
 
 interface Changes {
   /** `true` selects the default stages, and `false` makes stages optional. */

@@ -3,10 +3,8 @@ import { formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
-import type { ChangeRequestDetails } from '../change-requests/change-request';
-import { shortId, describeContent } from '../change-requests/change-request';
+import { type ChangeRequestDetails, describeContent, shortId } from '../change-requests/change-request';
 import { abortCommand } from '../../terminal/command-error';
-import type { RolloutContext } from './follow-rollout';
 import {
   awaitChangeRequest,
   describeFollowHint,
@@ -14,16 +12,17 @@ import {
   followRollout,
   hasStarted,
   retryDuringOutage,
+  type RolloutContext,
   startsAutomatically,
   withExitNotice,
 } from './follow-rollout';
-import type { Rollout } from './rollout';
 import {
   describeBystanders,
   describeEarlierHalt,
   describeEnd,
   describeRuleOptions,
   hasEnded,
+  type Rollout,
   rolloutId,
 } from './rollout';
 import type { RolloutOptions } from './rollout-options';

@@ -2,15 +2,20 @@ import type { Command } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { ApiError, stripContentPrefix } from '../../api/api-error';
-import type { Context } from '../shared/command';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
-import { defineCommand, defineGroup, noteOption, withContext } from '../shared/command';
+import { type Context, defineCommand, defineGroup, noteOption, withContext } from '../shared/command';
 import type { Examples } from '../../terminal/examples';
 import { abortCommand } from '../../terminal/command-error';
 import { readValue } from '../configs/read-value';
 import { findSchema } from '../configs/find-schema';
-import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
-import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
+import {
+  type DeletedResource,
+  type DeletedResourceType,
+  describeRestore,
+  findDeleted,
+  listDeleted,
+  restoreAs,
+} from '../deletions/deleted-resources';
 import { confirmDeletion } from '../deletions/deletion-preview';
 import type { Project } from '../../api/find-project';
 import { loadQualifiedNames } from '../projects/project-labels';

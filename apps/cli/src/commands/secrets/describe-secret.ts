@@ -8,8 +8,7 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import { requireConfig } from '../shared/stored-config';
 import { describeInstances } from '../deletions/deletion-preview';
 import type { Project } from '../../api/find-project';
-import type { Secret } from '../shared/secrets';
-import { formatReferencePath, listSecrets } from '../shared/secrets';
+import { formatReferencePath, listSecrets, type Secret } from '../shared/secrets';
 import { fetchSecretReaders } from './secret-readers';
 
 const maxListed = 10;

@@ -1,5 +1,4 @@
-import { type ContentWrite, findValueRisks, formatConfigPath, pluralize } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { type ContentWrite, findValueRisks, formatConfigPath, pluralize, type Warning } from '@config-guardian/values';
 import { confirmOnTerminal } from '../../terminal/prompt';
 import type { Context } from '../shared/command';
 

@@ -1,14 +1,11 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { ApiError } from '../../api/api-error';
 import type { Project } from '../../api/find-project';
 import { warnAboutMissingApprovers } from '../change-requests/approvers';
 import type { ChangeOptions } from '../change-requests/change-options';
-import type { ChangeRequestDetails } from '../change-requests/change-request';
-import { showItems } from '../change-requests/change-request';
+import { type ChangeRequestDetails, showItems } from '../change-requests/change-request';
 import { describeOpened } from '../change-requests/open-request';
-import type { RolloutOptions } from '../rollouts/rollout-options';
-import { withRolloutOptions } from '../rollouts/rollout-options';
+import { type RolloutOptions, withRolloutOptions } from '../rollouts/rollout-options';
 import { toRolloutFields, rollOut } from '../rollouts/start-rollout';
 import type { Context } from '../shared/command';
 import { secretsPath } from '../shared/secrets';

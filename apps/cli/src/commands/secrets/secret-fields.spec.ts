@@ -1,5 +1,4 @@
-import { pointerOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, pointerOf } from '@config-guardian/values';
 import { findPasswordFields, findSecretFields } from './secret-fields';
 
 const pointersOf = (input: JsonValue, patterns: string): readonly string[] =>

@@ -1,16 +1,17 @@
 // Decides which values `--secrets` stores as secrets. No message in this file may quote a value.
 import {
   findPlainPasswords,
-  scalarToString,
-  tokensOf,
+  findSecretReferences,
   isJsonArray,
   isJsonObject,
   isSecretOrTemplate,
+  type JsonValue,
+  type MaybeJson,
   pointerOf,
-  findSecretReferences,
+  scalarToString,
+  tokensOf,
   valueAt,
 } from '@config-guardian/values';
-import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import type { EnvReference } from '@config-guardian/values/formats';
 import { abortCommand } from '../../terminal/command-error';
 

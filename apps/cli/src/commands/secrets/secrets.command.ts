@@ -1,12 +1,10 @@
-import type { Command } from 'commander';
-import { Option } from 'commander';
+import { type Command, Option } from 'commander';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import { opensChangeRequest } from '../change-requests/change-options';
-import type { Context } from '../shared/command';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
 import { previewLastGood } from '../configs/last-good-advice';
-import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../shared/command';
+import { type Context, defineCommand, defineGroup, parsePositiveInteger, withContext } from '../shared/command';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
 import { hangingIndent } from '../../terminal/terminal-text';
@@ -21,10 +19,14 @@ import {
   warnAboutPendingRotations,
 } from './describe-secret';
 import { readSecret } from './read-secret';
-import type { Secret } from '../shared/secrets';
-import { secretsPath, listSecrets } from '../shared/secrets';
-import type { RotationOptions } from './request-rotation';
-import { withRotationOptions, requestRotation, isMissingApproval, emergencyOption } from './request-rotation';
+import { listSecrets, type Secret, secretsPath } from '../shared/secrets';
+import {
+  emergencyOption,
+  isMissingApproval,
+  requestRotation,
+  type RotationOptions,
+  withRotationOptions,
+} from './request-rotation';
 
 export const secretCommand = (): Command =>
   defineGroup('secret', 'Manage secrets, whose values only services can read', [

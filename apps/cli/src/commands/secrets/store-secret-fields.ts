@@ -1,17 +1,20 @@
 // Creates the secrets of `--secrets`. It never rotates a secret, so services see nothing until the config is
 // written, and deleting the new secrets undoes a failed command completely.
-import { findSecretReferences, formatConfigPath, formatCount, pointerOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import {
+  findSecretReferences,
+  formatConfigPath,
+  formatCount,
+  type JsonValue,
+  pointerOf,
+} from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { ConfigPath } from '../../api/config-path';
 import type { Project } from '../../api/find-project';
 import type { Context } from '../shared/command';
 import { type Advice, type Finding, createRisk, withAdvice } from '../shared/risky-changes';
-import { listSecrets, secretsPath } from '../shared/secrets';
-import type { Secret } from '../shared/secrets';
+import { listSecrets, type Secret, secretsPath } from '../shared/secrets';
 import { describePendingUses } from './describe-secret';
-import { withReplacements } from './secret-fields';
-import type { SecretField } from './secret-fields';
+import { type SecretField, withReplacements } from './secret-fields';
 
 /** Leaves room for a number in the 255 characters of a secret's name. */
 const maxStemLength = 240;

@@ -1,14 +1,17 @@
 import {
+  type Change,
   diffJson,
   diffLines,
   jsonText,
+  type JsonValue,
+  type LineHunk,
   maskChange,
   maskHunk,
+  type MaybeJson,
   referencedSecretName,
   templateText,
   textOf,
 } from '@config-guardian/values';
-import type { Change, JsonValue, LineHunk, MaybeJson } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { formatShortValue, formatShortValuePair } from './output';
 

@@ -2,8 +2,7 @@ import type { InputError } from '../../api/api-error';
 import type { Context } from './command';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
-import { qualifiedName } from '../../api/find-project';
-import type { Project } from '../../api/find-project';
+import { type Project, qualifiedName } from '../../api/find-project';
 import { listSecrets } from './secrets';
 
 /**

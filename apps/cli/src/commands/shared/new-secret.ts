@@ -1,8 +1,7 @@
 import { systemErrorReason } from '../../files/system-error';
 import type { Output } from './output';
 import { exitCodes, abortCommand } from '../../terminal/command-error';
-import type { Lines } from '../../terminal/terminal-text';
-import { printMessage } from '../../terminal/terminal-text';
+import { type Lines, printMessage } from '../../terminal/terminal-text';
 
 /** A key, token or password that the server returns only once. */
 export interface NewSecret {

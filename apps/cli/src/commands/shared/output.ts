@@ -1,22 +1,22 @@
 import {
+  getOwnField,
   indentJson,
   isJsonArray,
   isJsonObject,
+  isSecretOrTemplate,
+  type JsonObject,
   jsonText,
-  getOwnField,
+  type JsonValue,
   shortenPair,
   truncate,
-  isSecretOrTemplate,
 } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 import { toEnvVariables, writeEnv } from '../../files/env-variables';
 import type { outputFormatNames } from '../../terminal/formats';
 import { abortCommand } from '../../terminal/command-error';
 import { formatCsv } from '../../terminal/csv';
 import { formatTable } from '../../terminal/table';
-import type { Lines } from '../../terminal/terminal-text';
-import { printMessage, terminalText } from '../../terminal/terminal-text';
+import { type Lines, printMessage, terminalText } from '../../terminal/terminal-text';
 
 export type Format = (typeof outputFormatNames)[number];
 

@@ -1,5 +1,4 @@
-import { findSecretReferences } from '@config-guardian/values';
-import type { SecretReferenceSite } from '@config-guardian/values';
+import { findSecretReferences, type SecretReferenceSite } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';

@@ -4,8 +4,7 @@ import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
-import type { Project } from '../../api/find-project';
-import { qualifiedName } from '../../api/find-project';
+import { type Project, qualifiedName } from '../../api/find-project';
 import { loadUserNames } from './user-names';
 
 /** A config as returned in lists. */

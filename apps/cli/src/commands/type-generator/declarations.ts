@@ -1,5 +1,4 @@
-import type { Comment, Member, Type, TypeName } from './type';
-import { quote, text, union, unknown } from './type';
+import { type Comment, type Member, quote, text, type Type, type TypeName, union, unknown } from './type';
 
 const maxLineLength = 110;
 

@@ -8,8 +8,7 @@ import { abortCommand } from '../../terminal/command-error';
 import type { ConfigItem } from '../shared/stored-config';
 import { makeFolder } from '../../files/make-folder';
 import { replaceFile } from '../../files/replace-file';
-import type { StoredSchema } from './write-types';
-import { isGenerated, writeTypes } from './write-types';
+import { isGenerated, type StoredSchema, writeTypes } from './write-types';
 
 interface Options {
   readonly out: string;

@@ -1,7 +1,24 @@
-import type { SchemaLocation, SchemaRegistry } from './schema-registry';
-import { isObject, getOwnProperty, ignoresRefSiblings } from './schema-registry';
-import type { Comment, Member, Type, TypeName } from './type';
-import { intersection, isUnknown, never, noComment, quote, text, union, unknown } from './type';
+import {
+  getOwnProperty,
+  ignoresRefSiblings,
+  isObject,
+  type SchemaLocation,
+  type SchemaRegistry,
+} from './schema-registry';
+import {
+  type Comment,
+  intersection,
+  isUnknown,
+  type Member,
+  never,
+  noComment,
+  quote,
+  text,
+  type Type,
+  type TypeName,
+  union,
+  unknown,
+} from './type';
 
 type JsonObject = Readonly<Record<string, unknown>>;
 

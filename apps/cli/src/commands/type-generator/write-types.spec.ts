@@ -5,8 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { toExpression, typeErrors } from '../../../../../test/support/common/type-check';
-import type { StoredSchema } from './write-types';
-import { writeTypes } from './write-types';
+import { type StoredSchema, writeTypes } from './write-types';
 
 const storedSchema = (name: string, content: unknown, overrides: Partial<StoredSchema> = {}): StoredSchema => ({
   id: `id of ${name}`,

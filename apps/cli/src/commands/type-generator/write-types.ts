@@ -1,9 +1,7 @@
 import { Declarations } from './declarations';
 import { TypeReader } from './read-type';
-import { SchemaRegistry } from './schema-registry';
-import type { StoredSchema } from './schema-registry';
-import type { Member } from './type';
-import { noComment, unknown } from './type';
+import { SchemaRegistry, type StoredSchema } from './schema-registry';
+import { type Member, noComment, unknown } from './type';
 
 export type { StoredSchema } from './schema-registry';
 

@@ -1,6 +1,5 @@
 import type { ApiSchemas } from '../../api/api-schemas';
-import type { Api } from '../../api/api';
-import { isId } from '../../api/api';
+import { type Api, isId } from '../../api/api';
 import { abortCommand } from '../../terminal/command-error';
 
 export type User = ApiSchemas['UserDto'];

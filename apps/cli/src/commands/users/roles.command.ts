@@ -1,10 +1,8 @@
-import { Argument } from 'commander';
-import type { Command } from 'commander';
+import { Argument, type Command } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
-import type { Context } from '../shared/command';
-import { defineCommand, defineGroup, withContext } from '../shared/command';
+import { type Context, defineCommand, defineGroup, withContext } from '../shared/command';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
 import {
@@ -13,8 +11,8 @@ import {
   changeEach,
   environmentsBelow,
   requireScope,
+  type ScopeOptions,
 } from '../shared/sibling-environments';
-import type { ScopeOptions } from '../shared/sibling-environments';
 import { isLowerRole, roleNames } from './role-names';
 import type { Project } from '../../api/find-project';
 import { describeLeftovers, type Leftovers } from '../deletions/leftovers';

@@ -7,8 +7,13 @@ import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
 import type { Context } from '../shared/command';
-import { environmentsBelow, listEnvironments, requireBaseProject, requireScope } from '../shared/sibling-environments';
-import type { ScopeOptions } from '../shared/sibling-environments';
+import {
+  environmentsBelow,
+  listEnvironments,
+  requireBaseProject,
+  requireScope,
+  type ScopeOptions,
+} from '../shared/sibling-environments';
 import { findTeam } from './find-team';
 import { isLowerRole } from './role-names';
 

@@ -4,12 +4,9 @@ import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
 import { describeLeftovers, type Leftovers } from '../deletions/leftovers';
-import { defineCommand, defineGroup, withContext } from '../shared/command';
-import type { Context } from '../shared/command';
-import type { IfMissingOptions } from '../shared/if-missing';
-import { ifMissingOption, unlessExisting } from '../shared/if-missing';
-import type { Team } from './find-team';
-import { findTeam } from './find-team';
+import { type Context, defineCommand, defineGroup, withContext } from '../shared/command';
+import { ifMissingOption, type IfMissingOptions, unlessExisting } from '../shared/if-missing';
+import { findTeam, type Team } from './find-team';
 import { findUsers } from './find-user';
 
 type TeamDetail = ApiSchemas['TeamDetailDto'];

@@ -1,5 +1,4 @@
-import { Option } from 'commander';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../shared/command';
 import { showOnce } from '../shared/new-secret';

@@ -2,20 +2,23 @@ import type { Command } from 'commander';
 import { type Api, isId } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { confirm, promptFor, readLine } from '../../terminal/prompt';
-import type { ChangeRequest } from '../change-requests/change-request';
-import { shortId } from '../change-requests/change-request';
+import { type ChangeRequest, shortId } from '../change-requests/change-request';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
-import type { IfMissingOptions } from '../shared/if-missing';
-import { ifMissingOption, unlessExisting } from '../shared/if-missing';
+import { ifMissingOption, type IfMissingOptions, unlessExisting } from '../shared/if-missing';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
-import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
-import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
+import {
+  type DeletedResource,
+  type DeletedResourceType,
+  describeRestore,
+  findDeleted,
+  listDeleted,
+  restoreAs,
+} from '../deletions/deleted-resources';
 import { confirmDeletion, describeUserImpact } from '../deletions/deletion-preview';
 import { describeLeftovers, type Leftovers } from '../deletions/leftovers';
-import type { User } from './find-user';
-import { findUser } from './find-user';
+import { findUser, type User } from './find-user';
 
 interface Options extends IfMissingOptions {
   readonly name?: string;

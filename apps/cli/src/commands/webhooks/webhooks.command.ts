@@ -1,14 +1,18 @@
 import { chatEventTypes, webhookLabel } from '@config-guardian/values';
-import type { Command } from 'commander';
-import { Option } from 'commander';
+import { type Command, Option } from 'commander';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
 import { showOnce } from '../shared/new-secret';
 import type { Output } from '../shared/output';
 import { abortCommand } from '../../terminal/command-error';
-import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
-import { describeRestore, findDeleted, listDeleted } from '../deletions/deleted-resources';
+import {
+  type DeletedResource,
+  type DeletedResourceType,
+  describeRestore,
+  findDeleted,
+  listDeleted,
+} from '../deletions/deleted-resources';
 import { confirmDeletion } from '../deletions/deletion-preview';
 import { allEnvironmentsOption, environmentsBelow } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';

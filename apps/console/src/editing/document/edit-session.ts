@@ -1,13 +1,9 @@
 import type { ApiSchemas } from '../../api/client';
 import { Subject } from '../../api/subject';
-import type { Change } from '../../json/json-changes';
-import { changesBetween } from '../../json/json-changes';
-import type { Merge, Resolutions } from '../../json/json-merge';
-import { merge, applyMerge } from '../../json/json-merge';
-import type { JsonNode } from '../../json/json-tree';
-import { compact, parseJson, pretty } from '../../json/json-tree';
-import type { DraftFields, StoredDraftKey } from './drafts';
-import { confirmLeaving, draftOf, deleteDraft, saveDraft } from './drafts';
+import { type Change, changesBetween } from '../../json/json-changes';
+import { applyMerge, type Merge, merge, type Resolutions } from '../../json/json-merge';
+import { compact, type JsonNode, parseJson, pretty } from '../../json/json-tree';
+import { confirmLeaving, deleteDraft, type DraftFields, draftOf, saveDraft, type StoredDraftKey } from './drafts';
 import { EditedDocument } from './edited-document';
 
 /** One version of a config or a schema. */

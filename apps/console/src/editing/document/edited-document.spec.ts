@@ -1,5 +1,4 @@
-import { Compartment, EditorState } from '@codemirror/state';
-import type { TransactionSpec } from '@codemirror/state';
+import { Compartment, EditorState, type TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { removeValue, setValue } from '../../json/json-edits';
 import { EditedDocument } from './edited-document';

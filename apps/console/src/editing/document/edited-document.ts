@@ -1,11 +1,9 @@
 import { history, isolateHistory, redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
-import type { Extension, TransactionSpec } from '@codemirror/state';
-import { Compartment, EditorState } from '@codemirror/state';
+import { Compartment, EditorState, type Extension, type TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { Subject } from '../../api/subject';
 import type { TextEdit } from '../../json/json-edits';
-import type { ParsedJson } from '../../json/json-tree';
-import { parseJson } from '../../json/json-tree';
+import { type ParsedJson, parseJson } from '../../json/json-tree';
 
 /** The names of the inputs that show text which is not in the draft, by their React IDs. */
 export type IncompleteInputs = ReadonlyMap<string, string>;

@@ -1,8 +1,7 @@
 import { jsonText, mergeDocuments, parseStored } from '@config-guardian/values';
 import { queryClient, revisionQuery } from '../../api/queries';
 import { compact, parseJson, pretty } from '../../json/json-tree';
-import { deleteDraft, draftOf, saveDraft } from './drafts';
-import type { Draft, DraftKey } from './drafts';
+import { deleteDraft, type Draft, type DraftKey, draftOf, saveDraft } from './drafts';
 
 /**
  * Merges the changes up to `version` into the config's draft, and then applies `edit`. A draft without changes is

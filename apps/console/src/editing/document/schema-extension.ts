@@ -1,11 +1,14 @@
-import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
-import { insertCompletionText } from '@codemirror/autocomplete';
+import {
+  type Completion,
+  type CompletionContext,
+  type CompletionResult,
+  insertCompletionText,
+} from '@codemirror/autocomplete';
 import { jsonLanguage } from '@codemirror/lang-json';
 import type { Extension } from '@codemirror/state';
 import { hoverTooltip } from '@codemirror/view';
 import { compileBundle } from '../schema/subschema';
-import type { SchemaCompletion } from '../schema/schema-completions';
-import { tooltipAt, completionsAt } from '../schema/schema-completions';
+import { completionsAt, type SchemaCompletion, tooltipAt } from '../schema/schema-completions';
 import type { SchemaBundle } from '../schema/schema-bundle';
 
 const maxAutoCompletions = 100;

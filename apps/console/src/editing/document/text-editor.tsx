@@ -1,11 +1,9 @@
 import { defaultKeymap } from '@codemirror/commands';
-import type { Diagnostic } from '@codemirror/lint';
-import { lintKeymap, setDiagnostics } from '@codemirror/lint';
+import { type Diagnostic, lintKeymap, setDiagnostics } from '@codemirror/lint';
 import { searchKeymap } from '@codemirror/search';
 import { Annotation, Compartment, EditorState } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
-import type { RefObject } from 'react';
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { TextEdit } from '../../json/json-edits';
 import { editorTheme } from './editor-theme';
 import { applyEditorEdits, editBetween, toEditorText } from './exact-text';

@@ -1,6 +1,5 @@
 import { json } from '@codemirror/lang-json';
-import type { StreamParser } from '@codemirror/language';
-import { StreamLanguage } from '@codemirror/language';
+import { StreamLanguage, type StreamParser } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 
 const modes: readonly (readonly [name: RegExp, load: () => Promise<StreamParser<unknown>>])[] = [

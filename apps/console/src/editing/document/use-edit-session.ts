@@ -1,9 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { PublishedVersion } from './edit-session';
-import { EditSession } from './edit-session';
-import type { StoredDraftKey } from './drafts';
-import { draftIdOf, draftOf, deleteDraft } from './drafts';
+import { EditSession, type PublishedVersion } from './edit-session';
+import { deleteDraft, draftIdOf, draftOf, type StoredDraftKey } from './drafts';
 
 /**
  * Opens a published config or schema for editing, using this tab's draft if there is one. An older draft keeps its base

@@ -1,10 +1,12 @@
 import {
   describeAudience,
-  isAtOrBelow,
   formatCount,
+  isAtOrBelow,
   isJsonArray,
   isJsonObject,
   jsonText,
+  type JsonValue,
+  type MaybeJson,
   parseStored,
   pointerOf,
   referencedSecretName,
@@ -15,7 +17,6 @@ import {
   truncate,
   valueAt,
 } from '@config-guardian/values';
-import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import { createContext, use } from 'react';
 import { applyEdits, setOrRemove } from '../../json/json-edits';
 import type { Path } from '../../json/json-tree';

@@ -5,8 +5,7 @@ import type { SchemaBundle } from '../schema/schema-bundle';
 import type { JsonNode } from '../../json/json-tree';
 import { Field } from './fields/field';
 import { compileBundle } from '../schema/subschema';
-import type { ErrorsByPointer } from './form-context';
-import { FormProvider } from './form-context';
+import { type ErrorsByPointer, FormProvider } from './form-context';
 import { useFormContextValue } from './use-form-context-value';
 
 interface ConfigFormProps {

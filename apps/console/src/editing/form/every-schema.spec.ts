@@ -3,17 +3,32 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { pointerOf } from '@config-guardian/values';
 import { Subject } from '../../api/subject';
 import { applyEdits, insertItem, setValue } from '../../json/json-edits';
-import type { Path, JsonNode } from '../../json/json-tree';
-import { itemsOf, kindOf, fieldOf, fieldsOf, findNearest, parseJson, textOf, valueOf } from '../../json/json-tree';
+import {
+  fieldOf,
+  fieldsOf,
+  findNearest,
+  itemsOf,
+  type JsonNode,
+  kindOf,
+  parseJson,
+  type Path,
+  textOf,
+  valueOf,
+} from '../../json/json-tree';
 import { formatContentError } from './errors/format-error';
 import { controlFor, Field } from './fields/field';
 import { requiredHint } from './fields/field-frame';
 import type { FieldProps } from './fields/field-props';
-import type { Subschema } from '../schema/subschema';
-import { choicesIn, childSubschema, compileBundle, keywordsOf, subschemaForValue } from '../schema/subschema';
+import {
+  childSubschema,
+  choicesIn,
+  compileBundle,
+  keywordsOf,
+  type Subschema,
+  subschemaForValue,
+} from '../schema/subschema';
 import { initialValue, isBlankNumber } from '../schema/initial-value';
-import type { FormContextValue } from './form-context';
-import { FormProvider } from './form-context';
+import { type FormContextValue, FormProvider } from './form-context';
 import { containsObjects, newItemKinds } from './fields/list-fields';
 import { locateErrors } from './errors/locate-errors';
 import { kindsToChoose } from '../schema/value-kinds';

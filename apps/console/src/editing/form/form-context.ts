@@ -1,5 +1,4 @@
-import type { ComponentType } from 'react';
-import { createContext, use, useSyncExternalStore } from 'react';
+import { type ComponentType, createContext, use, useSyncExternalStore } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import type { Subject } from '../../api/subject';
 import type { TextEdit } from '../../json/json-edits';

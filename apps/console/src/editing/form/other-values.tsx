@@ -1,13 +1,18 @@
-import { isJsonArray, isJsonObject, isSameJsonValue, jsonText } from '@config-guardian/values';
-import type { JsonValue, MaybeJson } from '@config-guardian/values';
+import {
+  isJsonArray,
+  isJsonObject,
+  isSameJsonValue,
+  jsonText,
+  type JsonValue,
+  type MaybeJson,
+} from '@config-guardian/values';
 import { lazy, Suspense, useRef, useState } from 'react';
 import { exactValueOf } from '../../json/json-changes';
 import { Dialog } from '../../ui/dialog';
 import { pretty } from '../../json/json-tree';
 import { PlainDataContext, useIsPlainData } from '../../ui/plain-data-context';
 import { UserText } from '../../ui/user-text';
-import { describeValue, useAnnotations, valueAtPath } from './annotations';
-import type { OtherEnvironment } from './annotations';
+import { describeValue, type OtherEnvironment, useAnnotations, valueAtPath } from './annotations';
 import type { AnnotatedFieldProps } from './fields/field-marks';
 
 const DiffView = lazy(async () => ({ default: (await import('../document/diff-view')).DiffView }));

@@ -1,10 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
-import { Fragment, useState } from 'react';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode, useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import type { ChangeRequest } from '../../api/change-requests';
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import type { SchemaRef } from '../../ui/change-list';
 import { Icon } from '../../ui/icons';
 import { Person } from '../../ui/people';

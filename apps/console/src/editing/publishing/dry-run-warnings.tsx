@@ -1,5 +1,4 @@
-import { capWarnings, createWarning, truncate } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { capWarnings, createWarning, truncate, type Warning } from '@config-guardian/values';
 import { Alert, Button } from '@mantine/core';
 import type { DryRun } from '../../api/dry-run';
 import { messageOf } from '../../api/problem';

@@ -1,5 +1,4 @@
-import { isSchemaChanged } from '../../ui/change-list';
-import type { SchemaRef } from '../../ui/change-list';
+import { isSchemaChanged, type SchemaRef } from '../../ui/change-list';
 
 /** An item of a dry run or a change request. One without `changes` is assumed to change something. */
 export interface ConfigChange {

@@ -1,7 +1,6 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { projectQuery, currentUserQuery } from '../../api/queries';
-import { isProduction, ProjectName } from '../../ui/environment';
-import type { NamedProject } from '../../ui/environment';
+import { isProduction, type NamedProject, ProjectName } from '../../ui/environment';
 import type { Project } from '../../ui/project-family';
 import { useCanOpen } from '../../api/use-permission';
 

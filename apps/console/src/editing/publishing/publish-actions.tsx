@@ -2,8 +2,7 @@ import { formatCount } from '@config-guardian/values';
 import { Button, Group, TextInput } from '@mantine/core';
 import { useWindowEvent } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
-import type { KeyboardEvent, RefObject } from 'react';
-import { useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
 import { isRisk } from '../../api/dry-run';
 import { rolloutPreviewQuery } from '../../api/rollouts';
 import { IgnoreFields } from './stages/ignored-signals';
@@ -26,8 +25,7 @@ import { useDeferredAction } from '../../ui/use-deferred-action';
 import { targetIdsOf } from './effective-changes';
 import { LinkedConsumers } from './linked-consumers';
 import { PublishOnApproval, ScheduleFields } from './schedule-fields';
-import { usePublishForm } from './use-publish-form';
-import type { PublishActionsProps, PublishForm } from './use-publish-form';
+import { type PublishActionsProps, type PublishForm, usePublishForm } from './use-publish-form';
 import { notifyRisks } from './write-warnings';
 
 /** The footer of a dialog that changes configs. Publishes immediately, opens a change request or starts a rollout. */

@@ -1,8 +1,6 @@
-import type { ChangeButtonProps } from '../../ui/change-button';
-import { ChangeButton } from '../../ui/change-button';
+import { ChangeButton, type ChangeButtonProps } from '../../ui/change-button';
 import { useDeferredAction } from '../../ui/use-deferred-action';
-import { useAreInstancesLoaded } from './connected-instances';
-import type { PublishTargetProps } from './connected-instances';
+import { type PublishTargetProps, useAreInstancesLoaded } from './connected-instances';
 
 interface PublishButtonProps extends Omit<ChangeButtonProps, 'onClick' | 'loading'>, PublishTargetProps {
   readonly loading: boolean;

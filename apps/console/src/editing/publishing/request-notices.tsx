@@ -1,8 +1,13 @@
 import { formatCount, truncate } from '@config-guardian/values';
 import { retryWrite } from '../../api/retry-write';
 import { hasCode, messageOf } from '../../api/problem';
-import type { ChangeRequestInput, ChangeRequestDetail } from '../../api/change-requests';
-import { cacheRequest, configsOf, openRequest } from '../../api/change-requests';
+import {
+  cacheRequest,
+  type ChangeRequestDetail,
+  type ChangeRequestInput,
+  configsOf,
+  openRequest,
+} from '../../api/change-requests';
 import { RequestLink } from '../../ui/links';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { reportPublished } from './pending-restarts';

@@ -1,5 +1,4 @@
-import { offsetsOfZone } from '@config-guardian/values';
-import type { OffsetAt } from '@config-guardian/values';
+import { type OffsetAt, offsetsOfZone } from '@config-guardian/values';
 import { endPresets, formatElapsed, startPresets } from './schedule-presets';
 
 describe('schedule presets in Berlin', () => {

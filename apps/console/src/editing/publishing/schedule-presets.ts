@@ -1,5 +1,4 @@
-import { dayMs, nearestInstant } from '@config-guardian/values';
-import type { OffsetAt } from '@config-guardian/values';
+import { dayMs, nearestInstant, type OffsetAt } from '@config-guardian/values';
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;

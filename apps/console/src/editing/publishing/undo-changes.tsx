@@ -1,7 +1,6 @@
 // The server plans every undo. The console only shows the plan and sends it back.
 import { pluralize } from '@config-guardian/values';
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { hasCode, messageOf } from '../../api/problem';
 import { changesetQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';

@@ -1,20 +1,15 @@
-import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useAction } from '../../api/actions';
 import type { ChangeRequestDetail, ChangeRequestInput } from '../../api/change-requests';
-import { hasCode } from '../../api/problem';
-import type { InputError } from '../../api/problem';
+import { hasCode, type InputError } from '../../api/problem';
 import { risksDeclined } from '../../api/retry-write';
 import type { DryRun } from '../../api/dry-run';
-import { fromPlan, toPlan, validatePlan } from './stages/rollout-plan';
-import type { RolloutPlan } from './stages/rollout-plan';
+import { fromPlan, type RolloutPlan, toPlan, validatePlan } from './stages/rollout-plan';
 import { isExplained, useSafeguardErrors } from './stages/safeguard-notices';
 import { useStartRollout } from './stages/start-rollout';
 import type { PlannedChange } from './approvers';
-import { openRequests } from './request-notices';
-import type { RequestInputs, SendRequest } from './request-notices';
-import { validateTimes, emptyTimes, toScheduleFields } from './schedule-fields';
-import type { ScheduleTimes, TimeName } from './schedule-fields';
+import { openRequests, type RequestInputs, type SendRequest } from './request-notices';
+import { emptyTimes, type ScheduleTimes, type TimeName, toScheduleFields, validateTimes } from './schedule-fields';
 import { useProtection } from './use-protection';
 
 /** Publish normally (immediately or on approval), on a schedule, or as an emergency change that bypasses approval. */

@@ -1,6 +1,5 @@
 import { useQueries } from '@tanstack/react-query';
-import { isInEffect, sharesQuery } from '../../api/shares';
-import type { Share } from '../../api/shares';
+import { isInEffect, type Share, sharesQuery } from '../../api/shares';
 import type { ChangedConfig } from './pending-restarts';
 
 /** Returns the shares through which a change reaches other projects. Without `configs`, any config may change. */

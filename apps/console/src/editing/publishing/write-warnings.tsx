@@ -1,5 +1,4 @@
-import { capWarnings, maxWarningsPerCode } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { capWarnings, maxWarningsPerCode, type Warning } from '@config-guardian/values';
 import { Alert, Button } from '@mantine/core';
 import { isRisk } from '../../api/dry-run';
 import { Icon } from '../../ui/icons';

@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import { fieldOf, itemsOf, kindOf, textOf } from '../../json/json-tree';
 import { useForm, useIncompleteInput } from '../form/form-context';
-import type { Rule } from './rule';
-import { numberTypeOf } from './rule';
+import { numberTypeOf, type Rule } from './rule';
 import { setChoices } from './rule-edits';
 
 const numberFormats = {

@@ -2,8 +2,7 @@ import { shorten } from '@config-guardian/values';
 import { useForm } from '../form/form-context';
 import { describeConstraints } from '../schema/describe-constraints';
 import { UserText } from '../../ui/user-text';
-import type { Rule } from './rule';
-import { schemaOf } from './rule';
+import { type Rule, schemaOf } from './rule';
 import { useTable } from './table-context';
 
 interface ConstraintButtonsProps {

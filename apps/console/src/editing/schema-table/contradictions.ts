@@ -1,7 +1,5 @@
-import type { JsonNode } from '../../json/json-tree';
-import { fieldOf } from '../../json/json-tree';
-import type { Rule } from './rule';
-import { childRulesOf, definitionsIn, ruleAt } from './rule';
+import { fieldOf, type JsonNode } from '../../json/json-tree';
+import { childRulesOf, definitionsIn, type Rule, ruleAt } from './rule';
 
 const limitKeywords = [
   ['minimum', 'maximum'],

@@ -2,12 +2,9 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { Subject } from '../../api/subject';
 import { Field } from '../form/fields/field';
-import type { FormContextValue } from '../form/form-context';
-import { FormProvider } from '../form/form-context';
-import type { JsonNode } from '../../json/json-tree';
-import { parseJson } from '../../json/json-tree';
-import type { ChildRule } from './rule';
-import { definitionsIn, childRulesOf, ruleAt } from './rule';
+import { type FormContextValue, FormProvider } from '../form/form-context';
+import { type JsonNode, parseJson } from '../../json/json-tree';
+import { type ChildRule, childRulesOf, definitionsIn, ruleAt } from './rule';
 import { RuleRow } from './rule-rows';
 import { TableContext } from './table-context';
 

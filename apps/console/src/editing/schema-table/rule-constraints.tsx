@@ -3,8 +3,7 @@ import { formatDescriptions } from '../schema/describe-constraints';
 import { kindOf, fieldOf, parseJson } from '../../json/json-tree';
 import { AllowedValues } from './allowed-values';
 import { BufferedInput } from './buffered-input';
-import type { Rule } from './rule';
-import { keywordText, numberTypeOf } from './rule';
+import { keywordText, numberTypeOf, type Rule } from './rule';
 import { setKeyword, setNullable } from './rule-edits';
 
 /** Converts the text of an input to the JSON value of a keyword, or returns an error message. */

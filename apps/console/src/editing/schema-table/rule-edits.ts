@@ -1,10 +1,33 @@
 import { flagSchema, jsonText, pointerOf } from '@config-guardian/values';
-import type { TextEdit } from '../../json/json-edits';
-import { combineEdits, insertItem, removeValue, renameField, setValue, swapItems } from '../../json/json-edits';
-import type { Path, JsonNode } from '../../json/json-tree';
-import { itemsOf, kindOf, fieldOf, fieldsOf, findNearest, parseJson, textOf, valueOf } from '../../json/json-tree';
-import type { Rule, RuleKind } from './rule';
-import { numberTypeOf, validationKeywords, requiredFieldNames, editableKeywords } from './rule';
+import {
+  combineEdits,
+  insertItem,
+  removeValue,
+  renameField,
+  setValue,
+  swapItems,
+  type TextEdit,
+} from '../../json/json-edits';
+import {
+  fieldOf,
+  fieldsOf,
+  findNearest,
+  itemsOf,
+  type JsonNode,
+  kindOf,
+  parseJson,
+  type Path,
+  textOf,
+  valueOf,
+} from '../../json/json-tree';
+import {
+  editableKeywords,
+  numberTypeOf,
+  requiredFieldNames,
+  type Rule,
+  type RuleKind,
+  validationKeywords,
+} from './rule';
 
 /** A minimal edit of a schema's text. */
 export type SchemaChange = (text: string) => readonly TextEdit[];

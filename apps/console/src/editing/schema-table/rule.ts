@@ -1,7 +1,5 @@
-import { flagSchema, isSameJsonValue } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
-import type { Path, JsonNode } from '../../json/json-tree';
-import { itemsOf, kindOf, fieldOf, fieldsOf, textOf, valueOf } from '../../json/json-tree';
+import { flagSchema, isSameJsonValue, type JsonValue } from '@config-guardian/values';
+import { fieldOf, fieldsOf, itemsOf, type JsonNode, kindOf, type Path, textOf, valueOf } from '../../json/json-tree';
 
 /**
  * The types that the schema table offers, with their labels. `whole` is an integer, `switch` a boolean and `group` an

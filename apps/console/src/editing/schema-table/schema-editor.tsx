@@ -4,8 +4,7 @@ import { useCallback, useDeferredValue, useEffect, useMemo, useState } from 'rea
 import { useSubject, Subject } from '../../api/subject';
 import { JsonEditor } from '../document/json-editor';
 import type { SchemaBundle } from '../schema/schema-bundle';
-import type { SchemaSearch } from './schema-search';
-import { readSchemaSearch } from './schema-search';
+import { readSchemaSearch, type SchemaSearch } from './schema-search';
 import { SchemaTable } from './schema-table';
 import { EditedDocument } from '../document/edited-document';
 import { ConfigForm } from '../form/config-form';

@@ -3,16 +3,13 @@ import { pointerOf } from '@config-guardian/values';
 import { Subject } from '../../api/subject';
 import type { EditedDocument } from '../document/edited-document';
 import { createUndoKeyHandler } from '../document/undo-keys';
-import type { ErrorsByPointer } from '../form/form-context';
-import { FormProvider } from '../form/form-context';
+import { type ErrorsByPointer, FormProvider } from '../form/form-context';
 import { useFormContextValue } from '../form/use-form-context-value';
-import type { JsonNode } from '../../json/json-tree';
-import { findNearest, parseJson, textOf } from '../../json/json-tree';
+import { findNearest, type JsonNode, parseJson, textOf } from '../../json/json-tree';
 import { definitionsIn, ruleAt } from './rule';
 import { RuleRow } from './rule-rows';
 import './schema-table.css';
-import type { TableContextValue } from './table-context';
-import { TableContext } from './table-context';
+import { TableContext, type TableContextValue } from './table-context';
 
 interface SchemaTableProps {
   readonly document: EditedDocument;

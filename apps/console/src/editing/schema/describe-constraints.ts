@@ -1,7 +1,6 @@
 import { shorten } from '@config-guardian/values';
 import type { JsonSchema } from 'json-schema-library';
-import type { Subschema } from './subschema';
-import { keywordsOf, toExactJson } from './subschema';
+import { keywordsOf, type Subschema, toExactJson } from './subschema';
 import { describePattern } from './describe-pattern';
 
 /** A short description of the accepted values. */

@@ -1,6 +1,5 @@
 import type { Kind } from '../../json/json-tree';
-import type { Subschema } from './subschema';
-import { alternativesIn, choicesIn, followReference, declaredKinds } from './subschema';
+import { alternativesIn, choicesIn, declaredKinds, followReference, type Subschema } from './subschema';
 
 export type LiteralKind = Extract<Kind, 'number' | 'boolean'>;
 

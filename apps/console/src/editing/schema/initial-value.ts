@@ -1,17 +1,17 @@
 import type { JsonSchema } from 'json-schema-library';
 import type { Kind } from '../../json/json-tree';
-import type { Subschema } from './subschema';
 import {
   alternativesIn,
-  choicesIn,
-  maxSchemaDepth,
-  followReference,
   childSubschema,
-  kindOfValue,
+  choicesIn,
   declaredKinds,
+  followReference,
   isNullable,
-  requiresNumber,
   keywordsOf,
+  kindOfValue,
+  maxSchemaDepth,
+  requiresNumber,
+  type Subschema,
   subschemaForValue,
   toExactJson,
 } from './subschema';

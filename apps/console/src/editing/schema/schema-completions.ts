@@ -1,9 +1,6 @@
-import type { Node } from 'jsonc-parser';
-import { findNodeAtOffset, getLocation, getNodePath, getNodeValue, parseTree } from 'jsonc-parser';
-import type { Path } from '../../json/json-tree';
-import { pretty } from '../../json/json-tree';
-import type { Subschema } from './subschema';
-import { childSubschema, keywordsOf, subschemaForValue, valuesIn } from './subschema';
+import { findNodeAtOffset, getLocation, getNodePath, getNodeValue, type Node, parseTree } from 'jsonc-parser';
+import { type Path, pretty } from '../../json/json-tree';
+import { childSubschema, keywordsOf, type Subschema, subschemaForValue, valuesIn } from './subschema';
 import { initialValue } from './initial-value';
 import { hintOf } from './describe-constraints';
 

@@ -1,5 +1,4 @@
-import type { JsonSchema, SchemaNode } from 'json-schema-library';
-import { compileSchema } from 'json-schema-library';
+import { compileSchema, type JsonSchema, type SchemaNode } from 'json-schema-library';
 import { metadataKeywords } from '@config-guardian/values';
 import type { SchemaBundle } from './schema-bundle';
 import { writeJson } from '../../json/json-text';

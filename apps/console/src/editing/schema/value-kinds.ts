@@ -1,7 +1,6 @@
 import type { SchemaNode } from 'json-schema-library';
 import type { Kind } from '../../json/json-tree';
-import type { Subschema } from './subschema';
-import { alternativesIn, choicesIn, followReference, declaredKinds, keywordsOf } from './subschema';
+import { alternativesIn, choicesIn, declaredKinds, followReference, keywordsOf, type Subschema } from './subschema';
 import { initialValue } from './initial-value';
 
 /** A type that the user can choose, and its initial value as JSON. */

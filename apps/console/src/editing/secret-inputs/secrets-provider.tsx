@@ -1,6 +1,5 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { secretsQuery } from './secrets';
 import { useProjectFamily } from '../../ui/project-family';
 import { SecretsContext } from './secrets-context';

@@ -1,5 +1,4 @@
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { hasCode, Problem } from '../../api/problem';
 import { queryClient, allPagesQuery } from '../../api/queries';
 import { reportPublished } from '../publishing/pending-restarts';

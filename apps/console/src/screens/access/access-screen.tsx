@@ -3,8 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import { projectPermissionsQuery } from '../../api/queries';
-import type { ProjectFamily } from '../../ui/project-family';
-import { useCompleteFamily } from '../../ui/project-family';
+import { type ProjectFamily, useCompleteFamily } from '../../ui/project-family';
 import { Empty } from '../../ui/empty';
 import { EnvironmentBadge } from '../../ui/environment';
 import { Filter } from '../../ui/filter';
@@ -15,8 +14,7 @@ import { UserText } from '../../ui/user-text';
 import { AddMember } from './add-member';
 import { MemberRow } from './member-row';
 import { listEnvironments } from './roles';
-import type { Access } from './use-access';
-import { useAccess } from './use-access';
+import { type Access, useAccess } from './use-access';
 
 const maxRowsWithoutFilter = 10;
 

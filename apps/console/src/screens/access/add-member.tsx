@@ -17,8 +17,7 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { notifySuccess } from '../../ui/notices';
 import { UserText } from '../../ui/user-text';
 import { Form } from '../../ui/form';
-import type { Member, Role } from './roles';
-import { applyChanges, describeUnmanaged, reportOutcome, roleChoices } from './roles';
+import { applyChanges, describeUnmanaged, type Member, reportOutcome, type Role, roleChoices } from './roles';
 import type { Access } from './use-access';
 
 const debounceMs = 300;

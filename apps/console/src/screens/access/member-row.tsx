@@ -11,15 +11,15 @@ import { TextLink } from '../../ui/links';
 import { MenuButton, MenuItem } from '../../ui/menu-button';
 import { useConfirmDialog } from '../../ui/use-confirm-dialog';
 import { UserText } from '../../ui/user-text';
-import type { Role } from './roles';
 import {
   applyChanges,
   describeUnmanaged,
   labelOf,
+  listEnvironments,
   reportOutcome,
   revertChanges,
+  type Role,
   roleChoices,
-  listEnvironments,
 } from './roles';
 import type { Access, MemberRoles } from './use-access';
 import { queryClient } from '../../api/queries';

@@ -1,6 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { joinSentences, messageOf } from '../../api/problem';
 import { allMembersQuery, queryClient } from '../../api/queries';
 import { ifUnchanged, retryWrite } from '../../api/retry-write';

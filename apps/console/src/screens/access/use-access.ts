@@ -3,8 +3,7 @@ import type { ApiSchemas } from '../../api/client';
 import { allMembersQuery, projectPermissionsQuery } from '../../api/queries';
 import { teamRolesQuery } from '../../api/teams';
 import type { Project, ProjectFamily } from '../../ui/project-family';
-import type { Member } from './roles';
-import { groupRolesQuery } from './roles';
+import { groupRolesQuery, type Member } from './roles';
 import { combineQueries } from '../../ui/query-view';
 
 type Grant = Pick<ApiSchemas['RoleDto'], 'role' | 'higher' | 'higherTeam'>;

@@ -8,8 +8,7 @@ import type { ProjectFamily } from '../../ui/project-family';
 import { FilterBar } from '../../ui/timeline/filter-bar';
 import { ConfigFilter, ProjectFilter } from '../../ui/timeline/filter-inputs';
 import { useDisplayNames } from '../../ui/people';
-import type { ActivitySearch } from './activity-search';
-import { readActivitySearch } from './activity-search';
+import { type ActivitySearch, readActivitySearch } from './activity-search';
 
 interface ActivityFiltersProps {
   /** The base project and its environments. Undefined for the feed of all projects. */

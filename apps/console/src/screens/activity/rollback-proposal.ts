@@ -1,5 +1,4 @@
-import { api, dataOf } from '../../api/client';
-import type { ApiSchemas } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { hasCode } from '../../api/problem';
 import type { Proposal } from '../drafts/publish-items';
 

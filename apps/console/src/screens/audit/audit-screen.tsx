@@ -3,15 +3,14 @@ import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams, useSearch, useNavigate } from '@tanstack/react-router';
 import { useMemo } from 'react';
-import type { ApiSchemas } from '../../api/client';
 import { useAction } from '../../api/actions';
-import { api, dataOf } from '../../api/client';
-import type { AuditFilter } from '../../api/queries';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import {
+  allMembersQuery,
+  type AuditFilter,
   auditLogQuery,
   currentUserQuery,
   projectPermissionsQuery,
-  allMembersQuery,
   usersQuery,
 } from '../../api/queries';
 import { Empty } from '../../ui/empty';
@@ -23,13 +22,17 @@ import { StatusBadge } from '../../ui/status-badge';
 import { ErrorAlert } from '../../ui/error-alert';
 import { toTimeBounds } from '../../ui/timeline/time-range';
 import { Timeline } from '../../ui/timeline/timeline';
-import type { AuditSearch } from './audit-search';
 import { canShowChanges, RecordedChange } from './recorded-change';
 import { RecordConfigs, RecordProjects, RecordSummary } from './record-summary';
 import { FilterBar } from '../../ui/timeline/filter-bar';
-import { ConfigFilter, ProjectFilter, SuggestInput, useSyncedText } from '../../ui/timeline/filter-inputs';
-import type { FilterInputProps } from '../../ui/timeline/filter-inputs';
-import { readAuditSearch } from './audit-search';
+import {
+  ConfigFilter,
+  type FilterInputProps,
+  ProjectFilter,
+  SuggestInput,
+  useSyncedText,
+} from '../../ui/timeline/filter-inputs';
+import { type AuditSearch, readAuditSearch } from './audit-search';
 
 type AuditCategory = NonNullable<AuditFilter['category']>;
 

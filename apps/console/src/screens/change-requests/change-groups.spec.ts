@@ -1,6 +1,5 @@
 import { JsonText } from '../../json/json-text';
-import { groupEqualChanges } from './change-groups';
-import type { RequestedItem } from './change-groups';
+import { groupEqualChanges, type RequestedItem } from './change-groups';
 
 const [oldValue, newValue] = ['1', '9007199254740992'];
 const schema = { id: 's', name: 'service', version: 1 };

@@ -1,5 +1,4 @@
-import { summarizePatch, truncate } from '@config-guardian/values';
-import type { ValueLocation } from '@config-guardian/values';
+import { summarizePatch, truncate, type ValueLocation } from '@config-guardian/values';
 import type { PatchOperation } from '../../api/json-patches';
 import { formatSecretReferences } from '../../json/secret-references';
 import { summarizeText } from '../../json/text-values';

@@ -6,8 +6,14 @@ import { useEffect, useState } from 'react';
 import { hasCode } from '../../api/problem';
 import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import { changesetQuery } from '../../api/queries';
-import type { Decision, ChangeRequestDetail } from '../../api/change-requests';
-import { configsOf, decideRequest, isPublicationOverdue, cacheRequest } from '../../api/change-requests';
+import {
+  cacheRequest,
+  type ChangeRequestDetail,
+  configsOf,
+  decideRequest,
+  type Decision,
+  isPublicationOverdue,
+} from '../../api/change-requests';
 import { useChange } from '../../ui/use-change';
 import { targetIdsOf } from '../../editing/publishing/effective-changes';
 import { toRollout } from '../../editing/publishing/stages/rollout-link';

@@ -10,8 +10,7 @@ import { ChangeButton } from '../../ui/change-button';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { useRolloutOf } from './request-rollout';
-import { requestEntries, rolloutEntries, Timeline } from './timeline';
-import type { TimelineEntry } from './timeline';
+import { requestEntries, rolloutEntries, Timeline, type TimelineEntry } from './timeline';
 import { QueryError } from '../../ui/query-view';
 
 const maxCommentLength = 2_000;

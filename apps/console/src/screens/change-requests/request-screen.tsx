@@ -4,8 +4,12 @@ import { useParams, useSearch, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import { hasCode } from '../../api/problem';
-import type { ChangeRequestDetail, ChangeRequest } from '../../api/change-requests';
-import { changeRequestQuery as requestQuery, closedStates } from '../../api/change-requests';
+import {
+  type ChangeRequest,
+  type ChangeRequestDetail,
+  changeRequestQuery as requestQuery,
+  closedStates,
+} from '../../api/change-requests';
 import { LinkedConsumers } from '../../editing/publishing/linked-consumers';
 import { WriteWarnings } from '../../editing/publishing/write-warnings';
 import { Empty } from '../../ui/empty';
@@ -23,10 +27,9 @@ import { RequestRollout } from './request-rollout';
 import { RequestedChanges } from './requested-changes';
 import './requests.css';
 import type { RequestSearch } from './requests-search';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { useChange } from '../../ui/use-change';
 import { ChangeButton } from '../../ui/change-button';
-import type { ApiSchemas } from '../../api/client';
 import { InstanceCount } from '../../editing/publishing/connected-instances';
 import { SecretUsages } from '../secrets/secret-usages';
 import { usePinned } from '../../ui/use-pinned';

@@ -15,8 +15,7 @@ import { MissingChanges } from '../../ui/removed-content';
 import { StatusBadge } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import { ItemChanges, wouldBeRejected } from '../promotion/config-preview';
-import { groupEqualChanges } from './change-groups';
-import type { ChangeGroup, RequestedItem } from './change-groups';
+import { type ChangeGroup, groupEqualChanges, type RequestedItem } from './change-groups';
 import { PatchList } from './patch-list';
 import { RequestProject, RequestProjects } from '../../editing/publishing/request-project';
 

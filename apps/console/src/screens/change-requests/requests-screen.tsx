@@ -2,19 +2,22 @@ import { formatApprovals } from '@config-guardian/values';
 import { Skeleton, Title } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Link, useParams, useSearch } from '@tanstack/react-router';
-import type { ChangeRequestState, ChangeRequest } from '../../api/change-requests';
 import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
-import { activeChangeRequestsQuery, changeRequestsQuery, waitingChangeRequestsQuery } from '../../api/change-requests';
-import { useProjectFamily } from '../../ui/project-family';
-import type { ProjectFamily } from '../../ui/project-family';
+import {
+  activeChangeRequestsQuery,
+  type ChangeRequest,
+  changeRequestsQuery,
+  type ChangeRequestState,
+  waitingChangeRequestsQuery,
+} from '../../api/change-requests';
+import { type ProjectFamily, useProjectFamily } from '../../ui/project-family';
 import { Empty } from '../../ui/empty';
 import { Icon } from '../../ui/icons';
 import { ButtonLink, TextLink } from '../../ui/links';
 import { PagedView } from '../../ui/load-more';
 import { QueryError } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
-import type { RequestsSearch } from './requests-search';
-import { stateNames } from './requests-search';
+import { type RequestsSearch, stateNames } from './requests-search';
 import { ClampedText } from '../../ui/clamped-text';
 import { ScheduledTime } from '../../ui/scheduled-time';
 import { RequestStatus } from '../../ui/status-badge';

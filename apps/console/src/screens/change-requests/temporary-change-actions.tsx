@@ -1,9 +1,8 @@
 import { Alert, Button, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { cacheRequest } from '../../api/change-requests';
+import { cacheRequest, type ChangeItem, type ChangeRequestDetail } from '../../api/change-requests';
 import { Dialog } from '../../ui/dialog';
-import type { ChangeItem, ChangeRequestDetail } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import { configQuery, queryClient } from '../../api/queries';
 import { useChange } from '../../ui/use-change';

@@ -8,8 +8,7 @@ import { currentUserQuery } from '../../api/queries';
 import { ErrorAlert } from '../../ui/error-alert';
 import { UserText } from '../../ui/user-text';
 import { Form } from '../../ui/form';
-import type { CliLoginSearch } from './cli-login-search';
-import { parseCode, isMistyped, machineNameOf, localCallbackOf } from './cli-login-search';
+import { type CliLoginSearch, isMistyped, localCallbackOf, machineNameOf, parseCode } from './cli-login-search';
 
 // Authorizes the CLI's login code. The request is never retried automatically, because the code is single-use and a
 // retry would fail.

@@ -1,8 +1,7 @@
 import { Alert, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { formatCount, nodeHealthOf } from '@config-guardian/values';
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { polled } from '../../api/freshness';
 import { health as nodeHealth } from '../../api/node-health';
 import { cluster, currentUserQuery } from '../../api/queries';

@@ -11,8 +11,7 @@ import { ConfigLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';
 import { useMaskedSides } from '../../ui/masked-values';
 import { UserText } from '../../ui/user-text';
-import type { ComparedValue } from './compared-values';
-import { differsOnlyInSecrets, listDifferingValues } from './compared-values';
+import { type ComparedValue, differsOnlyInSecrets, listDifferingValues } from './compared-values';
 
 interface ComparedConfigProps {
   readonly config: Compared;

@@ -1,12 +1,10 @@
 import { formatCount } from '@config-guardian/values';
 import { Button, Checkbox } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
-import { useInfiniteQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, type UseInfiniteQueryResult } from '@tanstack/react-query';
 import { useCallback, useState } from 'react';
-import type { UseInfiniteQueryResult } from '@tanstack/react-query';
 import { comparisonQuery } from '../../api/comparison';
-import type { ProjectInfo } from '../../editing/publishing/project-info';
-import { QualifiedName } from '../../editing/publishing/project-info';
+import { type ProjectInfo, QualifiedName } from '../../editing/publishing/project-info';
 import { notifyError } from '../../ui/notices';
 import { Empty } from '../../ui/empty';
 import { PagedView } from '../../ui/load-more';

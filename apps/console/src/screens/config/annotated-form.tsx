@@ -1,12 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { memo } from 'react';
-import type { CSSProperties, ReactNode } from 'react';
+import { type CSSProperties, memo, type ReactNode } from 'react';
 import { projectProtectionQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
 import { queryClient } from '../../api/queries';
-import { AnnotationsContext } from '../../editing/form/annotations';
-import type { OtherEnvironment } from '../../editing/form/annotations';
+import { AnnotationsContext, type OtherEnvironment } from '../../editing/form/annotations';
 import { statusLabels } from '../../editing/form/other-values';
 import { useProjectFamily } from '../../ui/project-family';
 import { EnvironmentBadge } from '../../ui/environment';

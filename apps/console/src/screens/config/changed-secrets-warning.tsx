@@ -1,7 +1,6 @@
 import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { api, dataOf } from '../../api/client';
-import type { ApiSchemas } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { mayUseSecrets } from '../../json/secret-references';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';

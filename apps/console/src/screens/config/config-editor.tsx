@@ -1,17 +1,16 @@
 import { Anchor, Tabs, Text, Button, Group } from '@mantine/core';
 import { useDisclosure, useHotkeys } from '@mantine/hooks';
-import { useQuery } from '@tanstack/react-query';
+import { useQuery, type UseQueryResult } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { lazy, memo, Suspense } from 'react';
 import { formatCount } from '@config-guardian/values';
-import type { UseQueryResult } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useSubject } from '../../api/subject';
 import type { EditSession } from '../../editing/document/edit-session';
 import { JsonEditor } from '../../editing/document/json-editor';
 import { RestoredDraft } from '../../editing/document/restored-draft';
-import { acceptsAnything, schemaBundleQuery } from '../../editing/schema/schema-bundle';
+import { acceptsAnything, type SchemaBundle, schemaBundleQuery } from '../../editing/schema/schema-bundle';
 import { createUndoKeyHandler } from '../../editing/document/undo-keys';
 import { ConfigForm } from '../../editing/form/config-form';
 import { goToFirstError } from '../../editing/form/errors/first-error';
@@ -43,7 +42,6 @@ import { PublishedVersion } from './published-version';
 import { ReviewDialog } from './review-dialog';
 import { useDisabledReason } from './use-disabled-reason';
 import { useDraftState } from './use-draft-state';
-import type { SchemaBundle } from '../../editing/schema/schema-bundle';
 
 interface NoSchemaNoticeProps {
   readonly editSession: EditSession;

@@ -1,15 +1,13 @@
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
-import { api, dataOf } from '../../api/client';
-import type { ApiSchemas } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { useDryRun } from '../../api/dry-run';
 import { useChange } from '../../ui/use-change';
 import type { EditSession } from '../../editing/document/edit-session';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import { truncateTitle } from '../../editing/publishing/request-notices';
-import { undoChanges } from '../../editing/publishing/undo-changes';
-import type { PastChange } from '../../editing/publishing/undo-changes';
+import { type PastChange, undoChanges } from '../../editing/publishing/undo-changes';
 import { DeletionDialog } from '../../shell/deletion-dialog';
 import { reportPublished } from '../../editing/publishing/pending-restarts';
 import { ChangedElsewhere, LatestVersion } from '../../ui/changed-elsewhere';

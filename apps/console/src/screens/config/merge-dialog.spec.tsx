@@ -1,10 +1,8 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen, within } from '@testing-library/react';
 import { renderPage } from '../../../test/render-page';
-import type { Merge, Resolutions } from '../../json/json-merge';
-import { applyMerge, merge } from '../../json/json-merge';
-import type { JsonNode } from '../../json/json-tree';
-import { parseJson } from '../../json/json-tree';
+import { applyMerge, type Merge, merge, type Resolutions } from '../../json/json-merge';
+import { type JsonNode, parseJson } from '../../json/json-tree';
 import { MergeDialog } from './merge-dialog';
 
 const parse = (text: string): JsonNode => parseJson(text).root as JsonNode;

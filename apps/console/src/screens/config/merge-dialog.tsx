@@ -1,16 +1,14 @@
 import { Button, Radio, Stack, Text } from '@mantine/core';
-import { fieldNameOf, type ValueLocation, splitLines } from '@config-guardian/values';
-import type { LineConflict } from '@config-guardian/values';
+import { fieldNameOf, type LineConflict, splitLines, type ValueLocation } from '@config-guardian/values';
 import { useState } from 'react';
 import { changesBetween } from '../../json/json-changes';
 import { Dialog } from '../../ui/dialog';
 import type { Conflict, Merge, Resolution, Resolutions } from '../../json/json-merge';
 import { parseJson } from '../../json/json-tree';
-import { referenceSuffix } from '../../json/pointer-labels';
+import { formatChangePath, referenceSuffix } from '../../json/pointer-labels';
 import { formatSecretReferences } from '../../json/secret-references';
 import { textChangeOf } from '../../json/text-values';
 import { useIsPlainData } from '../../ui/plain-data-context';
-import { formatChangePath } from '../../json/pointer-labels';
 import { ChangeList, shortenSides } from '../../ui/change-list';
 import { LineDiff, TextDiff } from '../../ui/line-diff';
 import { UserText } from '../../ui/user-text';

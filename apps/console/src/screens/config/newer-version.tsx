@@ -1,8 +1,11 @@
 import { Alert, Button, Group } from '@mantine/core';
-import type { ReactNode } from 'react';
-import { useState } from 'react';
-import type { BaseVersion, EditSession, PublishedVersion } from '../../editing/document/edit-session';
-import { toBaseVersion } from '../../editing/document/edit-session';
+import { type ReactNode, useState } from 'react';
+import {
+  type BaseVersion,
+  type EditSession,
+  type PublishedVersion,
+  toBaseVersion,
+} from '../../editing/document/edit-session';
 import type { Merge } from '../../json/json-merge';
 import { Icon } from '../../ui/icons';
 import { notifySuccess } from '../../ui/notices';

@@ -1,5 +1,4 @@
-import type { Project } from '../../ui/project-family';
-import { useProjectFamily } from '../../ui/project-family';
+import { type Project, useProjectFamily } from '../../ui/project-family';
 import { PromoteDialog } from '../promotion/promote-dialog';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
 import { OpenButton } from '../../ui/dialog-buttons';

@@ -1,5 +1,4 @@
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { type AcceptQuery, type IdempotencyHeader, retryWrite } from '../../api/retry-write';
 import { sendRollback } from '../../api/send-rollback';
 import { configQuery, projectPermissionsQuery, queryClient } from '../../api/queries';

@@ -8,8 +8,7 @@ import { projectPermissionsQuery, revisionQuery, schemaQuery } from '../../api/q
 import { useSubject } from '../../api/subject';
 import { useRollbackDryRun } from '../../api/dry-run';
 import { DiffView } from '../../editing/document/diff-view';
-import { toBaseVersion } from '../../editing/document/edit-session';
-import type { EditSession } from '../../editing/document/edit-session';
+import { type EditSession, toBaseVersion } from '../../editing/document/edit-session';
 import { changesBetween } from '../../json/json-changes';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';

@@ -1,10 +1,8 @@
 import { parseStored } from '@config-guardian/values';
 import { queryOptions, useQueries, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import { activeChangeRequestsQuery } from '../../api/change-requests';
-import type { ChangeRequestDetail } from '../../api/change-requests';
-import { api, dataOf } from '../../api/client';
-import type { ApiSchemas } from '../../api/client';
+import { activeChangeRequestsQuery, type ChangeRequestDetail } from '../../api/change-requests';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { findConfig } from '../../api/find-config';
 import { isActive } from '../../api/rollouts';
 import { maxFieldsPerRow } from '../../api/values';

@@ -1,5 +1,4 @@
-import { Checkbox } from '@mantine/core';
-import type { CheckboxProps } from '@mantine/core';
+import { Checkbox, type CheckboxProps } from '@mantine/core';
 
 export const EditorsCreateConfigs = (props: Pick<CheckboxProps, 'checked' | 'onChange'>) => (
   <Checkbox

@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { projectQuery, schemaQuery } from '../../api/queries';
-import type { StoredDraft } from '../../editing/document/drafts';
-import { deleteDraft, draftIdOf } from '../../editing/document/drafts';
+import { deleteDraft, draftIdOf, type StoredDraft } from '../../editing/document/drafts';
 import { RequestProject } from '../../editing/publishing/request-project';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { CopyableText } from '../../ui/copyable-text';

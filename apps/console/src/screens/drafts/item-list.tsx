@@ -1,6 +1,5 @@
 import { Button, Checkbox, Stack } from '@mantine/core';
-import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { effectiveChanges } from '../../editing/publishing/effective-changes';

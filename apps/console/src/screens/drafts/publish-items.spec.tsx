@@ -4,8 +4,7 @@ import { mockApi, postedBodies, problem, publishedChangesets, renderPage, withDr
 import type { ChangeItem } from '../../api/change-requests';
 import { JsonText } from '../../json/json-text';
 import { Notices } from '../../ui/notices';
-import type { Proposal } from './publish-items';
-import { PublishItems } from './publish-items';
+import { type Proposal, PublishItems } from './publish-items';
 
 const item = (projectId: string, key: string): ChangeItem => ({
   projectId,

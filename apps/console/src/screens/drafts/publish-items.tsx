@@ -1,13 +1,10 @@
 import { findStagedProjects, formatCount, splitByStages, truncate } from '@config-guardian/values';
 import { Alert, Stack } from '@mantine/core';
-import type { QueryKey } from '@tanstack/react-query';
-import { useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { type QueryKey, useQuery } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
 import type { ChangeItem } from '../../api/change-requests';
 import { useAction } from '../../api/actions';
-import { api, dataOf } from '../../api/client';
-import type { ApiSchemas } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { messageOf } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
@@ -17,8 +14,14 @@ import { useChangesetsDryRun } from '../../api/dry-run';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { truncateTitle } from '../../editing/publishing/request-notices';
-import { describeLeftAlone, summarizeLeftAlone, undoChanges } from '../../editing/publishing/undo-changes';
-import type { LeftAlone, PastChange, UndoPlan } from '../../editing/publishing/undo-changes';
+import {
+  describeLeftAlone,
+  type LeftAlone,
+  type PastChange,
+  summarizeLeftAlone,
+  undoChanges,
+  type UndoPlan,
+} from '../../editing/publishing/undo-changes';
 import { WriteWarnings } from '../../editing/publishing/write-warnings';
 import { isInProduction, useProjectInfos } from '../../editing/publishing/project-info';
 import { Icon } from '../../ui/icons';

@@ -1,6 +1,5 @@
 import { Alert, Checkbox } from '@mantine/core';
-import { useState } from 'react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { formatCount } from '@config-guardian/values';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';

@@ -1,6 +1,5 @@
-import type { PastChange } from '../../editing/publishing/undo-changes';
 import { Dialog } from '../../ui/dialog';
-import { fetchUndoPlan } from '../../editing/publishing/undo-changes';
+import { fetchUndoPlan, type PastChange } from '../../editing/publishing/undo-changes';
 import { undoTitle } from '../../editing/publishing/undo-title';
 import { PublishItems } from './publish-items';
 

@@ -1,9 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { useState } from 'react';
-import type { ReactNode } from 'react';
-import { waitingChangeRequestsQuery } from '../../api/change-requests';
-import type { ChangeRequest } from '../../api/change-requests';
+import { type ReactNode, useState } from 'react';
+import { type ChangeRequest, waitingChangeRequestsQuery } from '../../api/change-requests';
 import { projectsByIdQuery } from '../../api/overview';
 import type { RolloutSummary } from '../../api/rollouts';
 import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';

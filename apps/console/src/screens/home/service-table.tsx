@@ -13,8 +13,7 @@ import { type FailingApp, failuresElsewhere, listFailingApps, useSuspectedApps }
 import { type CurrentWork, useCurrentWork } from './current-work';
 import { HomeSection } from './home-section';
 import { healthOf } from './production-health';
-import type { ProjectGroup } from './project-groups';
-import { toGroups } from './project-groups';
+import { type ProjectGroup, toGroups } from './project-groups';
 import { ServiceWork } from './service-work';
 import './service-table.css';
 

@@ -1,8 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useState } from 'react';
 import { formatCount } from '@config-guardian/values';
-import { waitingLinksQuery } from '../../api/overview';
-import type { WaitingLink } from '../../api/overview';
+import { type WaitingLink, waitingLinksQuery } from '../../api/overview';
 import { RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { HomeSection } from './home-section';

@@ -1,9 +1,8 @@
 import { Button, Checkbox, Input, NativeSelect, Text, Textarea } from '@mantine/core';
 import { useInputState, useWindowEvent } from '@mantine/hooks';
 import { skipToken, useQuery } from '@tanstack/react-query';
-import type { ComponentProps } from 'react';
 import { hasTemplateConstructs } from '@config-guardian/values';
-import { useState } from 'react';
+import { type ComponentProps, useState } from 'react';
 import { checkAgainstSchema } from '../../api/content-check';
 import { snapshot } from '../../api/freshness';
 import { useAction } from '../../api/actions';

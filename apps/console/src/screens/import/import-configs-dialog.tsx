@@ -12,8 +12,7 @@ import { planImport } from './import-plan';
 import { ImportPreview } from './import-preview';
 import { InferredTypes } from './inferred-types';
 import { suggestFormat, toPastedFile } from './pasted-text';
-import { inspectFile, toProjectFile } from './project-file';
-import type { ChosenFile } from './project-file';
+import { type ChosenFile, inspectFile, toProjectFile } from './project-file';
 import type { ImportFormat } from './read-file';
 import './import.css';
 

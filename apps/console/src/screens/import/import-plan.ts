@@ -1,14 +1,11 @@
-import { isJsonObject, jsonText, parseStored } from '@config-guardian/values';
-import type { JsonValue, Warning } from '@config-guardian/values';
+import { isJsonObject, jsonText, type JsonValue, parseStored, type Warning } from '@config-guardian/values';
 import type { ChangeItem } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
-import { importConfigs } from '../../api/import';
-import type { ImportOptions } from '../../api/import';
+import { importConfigs, type ImportOptions } from '../../api/import';
 import { hasCode, Problem } from '../../api/problem';
 import { applyEdits, setValue } from '../../json/json-edits';
 import { JsonText } from '../../json/json-text';
-import { findSchemaId, mentionsTemplate } from './project-file';
-import type { ProjectFile } from './project-file';
+import { findSchemaId, mentionsTemplate, type ProjectFile } from './project-file';
 
 interface ImportInput extends ProjectFile {
   readonly projectId: string;

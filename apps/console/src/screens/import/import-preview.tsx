@@ -13,8 +13,7 @@ import { NoteInput } from '../../ui/note-input';
 import { notifyError, notifySuccess, notifyWarning } from '../../ui/notices';
 import { UserText } from '../../ui/user-text';
 import { FileWarnings } from './file-warnings';
-import { applyImport, importedText, planEditedImport, prepareRequestItems } from './import-plan';
-import type { ImportPlan } from './import-plan';
+import { applyImport, importedText, type ImportPlan, planEditedImport, prepareRequestItems } from './import-plan';
 
 const pageSize = 20;
 

@@ -1,7 +1,6 @@
 import type { ContentError } from '../../api/content-check';
 import { isOtherThanJson, suggestFormat } from './pasted-text';
-import type { ImportFormat } from './read-file';
-import { inferSchemaOf, readFile, typeValues } from './read-file';
+import { type ImportFormat, inferSchemaOf, readFile, typeValues } from './read-file';
 
 const read = (format: ImportFormat, text: string | Uint8Array): string =>
   readFile('app', typeof text === 'string' ? new TextEncoder().encode(text) : text, format).json;

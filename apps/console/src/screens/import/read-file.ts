@@ -1,18 +1,21 @@
 import {
+  type FormatName,
+  inferSchema,
+  type JsonObject,
   jsonText,
+  type JsonValue,
   MalformedJson,
   maxFileDepth,
   parseJson,
   parseStored,
   UnrepresentableJson,
-  inferSchema,
 } from '@config-guardian/values';
-import type { FormatName, JsonObject, JsonValue } from '@config-guardian/values';
 import {
   decodeDocument,
   decodeProperties,
   decodeText,
   FileFormatError,
+  type FileWarning,
   findEnvWarnings,
   guessTypes,
   readEnv,
@@ -23,7 +26,6 @@ import {
   UndecidedReferenceError,
   withKeptReferences,
 } from '@config-guardian/values/formats';
-import type { FileWarning } from '@config-guardian/values/formats';
 import { readYaml, YamlSyntaxError } from '@config-guardian/values/yaml';
 import type { ContentCheck } from '../../api/content-check';
 

@@ -1,7 +1,6 @@
-import { Stack, Text, TextInput } from '@mantine/core';
+import { Stack, type StackProps, Text, TextInput } from '@mantine/core';
 import { useNavigate, useParams } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
-import type { StackProps } from '@mantine/core';
 import { api, dataOf } from '../../api/client';
 import { useAction } from '../../api/actions';
 import { retryWrite } from '../../api/retry-write';
@@ -30,8 +29,7 @@ import { useSteadyHeight } from '../../ui/steady-height';
 import { UserText } from '../../ui/user-text';
 import { useBaseProjectId, useSchemaPermissions } from '../schemas/owners';
 import { InferSchema } from './infer-schema';
-import type { Validity } from './initial-content';
-import { InitialContent } from './initial-content';
+import { InitialContent, type Validity } from './initial-content';
 import { SchemaGenerator } from './schema-generator';
 import { SchemaChoice } from './schema-choice';
 import { SaveSchema } from './save-schema';

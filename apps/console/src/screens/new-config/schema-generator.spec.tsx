@@ -2,8 +2,7 @@
 import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
 import { screen } from '@testing-library/react';
 import { mockApi, renderPage } from '../../../test/render-page';
-import type { JsonNode } from '../../json/json-tree';
-import { parseJson } from '../../json/json-tree';
+import { type JsonNode, parseJson } from '../../json/json-tree';
 import { SchemaGenerator } from './schema-generator';
 
 describe('SchemaGenerator', () => {

@@ -1,11 +1,9 @@
 import { inferSchema, jsonText, parseStored } from '@config-guardian/values';
 import { Group, Stack, TextInput } from '@mantine/core';
-import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { EditSession } from '../../editing/document/edit-session';
 import { JsonText } from '../../json/json-text';
-import type { JsonNode } from '../../json/json-tree';
-import { textOf } from '../../json/json-tree';
+import { type JsonNode, textOf } from '../../json/json-tree';
 import { withSecretPlaceholders } from '../../json/secret-references';
 import { SchemaEditor } from '../../editing/schema-table/schema-editor';
 import type { SchemaSearch } from '../../editing/schema-table/schema-search';
@@ -13,8 +11,7 @@ import { useIsPlainData } from '../../ui/plain-data-context';
 import { Screen } from '../../ui/screen';
 import '../config/config.css';
 import { OwnerChoice } from '../schemas/owner-choice';
-import type { Owner } from '../schemas/owners';
-import { useNewOwner, useProposedSchemaName } from '../schemas/owners';
+import { type Owner, useNewOwner, useProposedSchemaName } from '../schemas/owners';
 import { useSchemaDraft, validateNewSchema } from '../schemas/use-schema-draft';
 
 /** A generated schema, including the user's edits. */

@@ -1,8 +1,7 @@
 import { fieldObstacles, fieldRisks, formatCount } from '@config-guardian/values';
 import { Alert, Button, Checkbox, Paper, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
-import { Fragment, useState } from 'react';
+import { Fragment, type ReactNode, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { revisionQuery } from '../../api/queries';
 import { formatPointer } from '../../json/pointer-labels';
@@ -14,8 +13,7 @@ import { RelativeTime } from '../../ui/relative-time';
 import { StatusBadge } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import { ItemChanges, operationLabels } from './config-preview';
-import { isOverriddenInBoth } from './differences';
-import type { Choice, Difference, PromotionScope } from './differences';
+import { type Choice, type Difference, isOverriddenInBoth, type PromotionScope } from './differences';
 
 interface ConfigDifferenceProps {
   readonly scope: PromotionScope;

@@ -1,5 +1,4 @@
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import type { Compared } from '../../api/comparison';
 import { hasCode } from '../../api/problem';
 import { previewPromotion } from '../../api/promotions';

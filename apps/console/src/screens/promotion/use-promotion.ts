@@ -3,8 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { previewPromotion } from '../../api/promotions';
 import { useDryRun } from '../../api/dry-run';
 import { subjectOf } from '../value-table/field-names';
-import { fetchDifferences } from './differences';
-import type { Choices, PromotionScope } from './differences';
+import { type Choices, fetchDifferences, type PromotionScope } from './differences';
 import { pinnedPreview } from '../../ui/use-pinned';
 
 const describe = (names: readonly string[], noun: string): string =>

@@ -6,20 +6,23 @@ import { allMembersQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { CurrentEnvironment } from '../../shell/current-environment';
 import type { Project } from '../../ui/project-family';
-import type { SettingsPreview } from '../../shell/settings-review';
-import type { WriteMode } from '../../shell/use-save-settings';
-import { useSaveSettings, wouldWeaken } from '../../shell/use-save-settings';
+import { useSaveSettings, wouldWeaken, type WriteMode } from '../../shell/use-save-settings';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
 import { Approvers } from '../../editing/publishing/approvers';
-import { EnvironmentScopeField, undecidedScopeReason } from './environment-scope';
-import type { EnvironmentScope } from './environment-scope';
-import type { Protection } from './protection-facts';
-import { approvalOptions, approverNamesOf, emergencyOptions, factsOf, useMembers } from './protection-facts';
+import { type EnvironmentScope, EnvironmentScopeField, undecidedScopeReason } from './environment-scope';
+import {
+  approvalOptions,
+  approverNamesOf,
+  emergencyOptions,
+  factsOf,
+  type Protection,
+  useMembers,
+} from './protection-facts';
 import { RadioList } from '../../ui/radio-list';
 import { ChangedElsewhere } from '../../ui/changed-elsewhere';
-import { FactList } from '../../shell/settings-review';
+import { FactList, type SettingsPreview } from '../../shell/settings-review';
 import { pickEdited, usePinnedFields } from '../../ui/use-pinned';
 
 const maxUndoHours = 720;

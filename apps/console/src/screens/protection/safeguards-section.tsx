@@ -4,8 +4,7 @@ import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
 import { projectPermissionsQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
-import { safeguardsQuery } from '../../api/rollouts';
-import type { Safeguards } from '../../api/rollouts';
+import { type Safeguards, safeguardsQuery } from '../../api/rollouts';
 import { CheckFields, CheckList, StageFields } from '../../editing/publishing/stages/plan-fields';
 import { requiredWorkDescription } from '../../editing/publishing/stages/required-work';
 import {
@@ -13,15 +12,14 @@ import {
   formatStages,
   fromPlan,
   planErrorsOf,
+  type RolloutPlan,
   toPlan,
   validatePlan,
 } from '../../editing/publishing/stages/rollout-plan';
-import type { RolloutPlan } from '../../editing/publishing/stages/rollout-plan';
 import { CurrentEnvironment } from '../../shell/current-environment';
 import type { Project } from '../../ui/project-family';
 import type { Facts, SettingsPreview } from '../../shell/settings-review';
-import type { WriteMode } from '../../shell/use-save-settings';
-import { useSaveSettings, wouldWeaken } from '../../shell/use-save-settings';
+import { useSaveSettings, wouldWeaken, type WriteMode } from '../../shell/use-save-settings';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { FormSection } from '../../ui/form-section';
@@ -29,8 +27,7 @@ import { InlineLink, RequestLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
 import { Form } from '../../ui/form';
-import { EnvironmentScopeField, undecidedScopeReason } from './environment-scope';
-import type { EnvironmentScope } from './environment-scope';
+import { type EnvironmentScope, EnvironmentScopeField, undecidedScopeReason } from './environment-scope';
 import { ChangedElsewhere } from '../../ui/changed-elsewhere';
 import { pickEdited, usePinnedFields } from '../../ui/use-pinned';
 

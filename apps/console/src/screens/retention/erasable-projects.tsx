@@ -1,8 +1,7 @@
 import { Button, Group, Stack } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery } from '@tanstack/react-query';
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { erasableProjectsQuery } from '../../api/deletion';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { LoadMore } from '../../ui/load-more';

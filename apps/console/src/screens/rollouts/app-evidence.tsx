@@ -1,5 +1,4 @@
-import { formatCount, formatLevel, formatSample, levelOf } from '@config-guardian/values';
-import type { MeasuredCounts } from '@config-guardian/values';
+import { formatCount, formatLevel, formatSample, levelOf, type MeasuredCounts } from '@config-guardian/values';
 import type { EvidenceRow, Rollout } from '../../api/rollouts';
 import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import { JsonText } from '../../json/json-text';

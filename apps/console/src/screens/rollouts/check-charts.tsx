@@ -1,6 +1,5 @@
 import { Title } from '@mantine/core';
-import { isActive } from '../../api/rollouts';
-import type { Rollout } from '../../api/rollouts';
+import { isActive, type Rollout } from '../../api/rollouts';
 import { JsonText } from '../../json/json-text';
 import { formatBounds } from '../../editing/publishing/stages/rollout-plan';
 import { RelativeTime } from '../../ui/relative-time';

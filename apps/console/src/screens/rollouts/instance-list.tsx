@@ -1,11 +1,9 @@
 import { useState } from 'react';
 import { formatCount } from '@config-guardian/values';
-import { isActive } from '../../api/rollouts';
-import type { Rollout } from '../../api/rollouts';
+import { isActive, type Rollout } from '../../api/rollouts';
 import { describeApp } from '../../ui/app-names';
 import { revealBidiControls, UserText } from '../../ui/user-text';
-import { isInTrouble } from './rollout-apps';
-import type { AppInstances } from './rollout-apps';
+import { type AppInstances, isInTrouble } from './rollout-apps';
 
 type InstanceState = AppInstances['instances'][number]['state'];
 

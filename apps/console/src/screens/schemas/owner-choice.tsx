@@ -3,8 +3,7 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { projectsQuery } from '../../api/queries';
 import { SearchSelect } from '../../ui/search-select';
-import type { Owner } from './owners';
-import { useOwnerName, useSchemaPermissions } from './owners';
+import { type Owner, useOwnerName, useSchemaPermissions } from './owners';
 
 interface OwnerChoiceProps {
   /** Undefined until the user selects one. */

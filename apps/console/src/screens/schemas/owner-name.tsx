@@ -1,6 +1,5 @@
 import { UserText } from '../../ui/user-text';
-import type { Owner } from './owners';
-import { useOwnerName } from './owners';
+import { type Owner, useOwnerName } from './owners';
 
 /** Who can edit a schema, e.g. `admins of shop`. */
 export function OwnerName({ owner }: { owner: Owner | undefined }) {

@@ -1,9 +1,8 @@
 import { patchesForReplacement } from '@config-guardian/values';
 import { Alert, Button, Checkbox, Group, Stack, TextInput } from '@mantine/core';
 import { useState } from 'react';
-import type { ApiSchemas } from '../../api/client';
 import { Dialog } from '../../ui/dialog';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { PublishItems } from '../drafts/publish-items';
 import { Form } from '../../ui/form';
 import { TextList } from '../../ui/text-list';

@@ -5,8 +5,7 @@ import { api, dataOf } from '../../api/client';
 import { useChange } from '../../ui/use-change';
 import { notifyDeleted } from '../../shell/restore-deleted';
 import { DeletionDialog } from '../../shell/deletion-dialog';
-import type { Project } from '../../ui/project-family';
-import { useProjectFamily } from '../../ui/project-family';
+import { type Project, useProjectFamily } from '../../ui/project-family';
 import { toRestorableProject } from '../projects/deleted-project';
 import { usePermission } from '../../api/use-permission';
 

@@ -1,6 +1,5 @@
 import { Group, Stack, Textarea, TextInput } from '@mantine/core';
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { projectQuery, queryClient } from '../../api/queries';
 import { ifUnchanged } from '../../api/retry-write';
 import { useChange } from '../../ui/use-change';

@@ -1,8 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import { linksQuery } from '../../api/shares';
-import type { Link } from '../../api/shares';
+import { type Link, linksQuery } from '../../api/shares';
 import { CopyableText } from '../../ui/copyable-text';
 import { Empty } from '../../ui/empty';
 import { fullNameOf, ProjectName } from '../../ui/environment';

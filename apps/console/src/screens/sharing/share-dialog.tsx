@@ -12,8 +12,7 @@ import { StatusBadge } from '../../ui/status-badge';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { baseIdOf, proposePairs } from './environment-pairs';
-import { shareAndLink } from './share-and-link';
-import type { ShareOutcome, ShareTarget } from './share-and-link';
+import { shareAndLink, type ShareOutcome, type ShareTarget } from './share-and-link';
 import { QueryError } from '../../ui/query-view';
 
 interface ShareDialogProps {

@@ -1,10 +1,8 @@
 import { Group, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { api, dataOf } from '../../api/client';
-import type { ApiSchemas } from '../../api/client';
-import { sharesQuery } from '../../api/shares';
-import type { Share } from '../../api/shares';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
+import { type Share, sharesQuery } from '../../api/shares';
 import { Empty } from '../../ui/empty';
 import { fullNameOf, ProjectName } from '../../ui/environment';
 import { FormDialog } from '../../ui/form-dialog';

@@ -5,8 +5,7 @@ import { useAction } from '../../api/actions';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
-import type { Membership } from './team-membership';
-import { useAddToTeam } from './team-membership';
+import { type Membership, useAddToTeam } from './team-membership';
 
 const debounceMs = 200;
 

@@ -9,8 +9,7 @@ import { useChange } from '../../ui/use-change';
 import { useConfirmDialog } from '../../ui/use-confirm-dialog';
 import { UserText } from '../../ui/user-text';
 import { ProjectRoleCells } from './project-role-cells';
-import type { Grant } from './roles-by-project';
-import { groupByProject } from './roles-by-project';
+import { type Grant, groupByProject } from './roles-by-project';
 
 export interface Membership {
   readonly team: { readonly id: string; readonly name: string };

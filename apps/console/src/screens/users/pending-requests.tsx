@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { api, dataOf } from '../../api/client';
-import type { ApiSchemas } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { isActive } from '../../api/rollouts';
 import { ErrorAlert } from '../../ui/error-alert';
 import { ScheduledTime } from '../../ui/scheduled-time';

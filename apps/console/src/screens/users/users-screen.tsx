@@ -1,5 +1,4 @@
-import type { CheckboxProps } from '@mantine/core';
-import { Checkbox, Group, PasswordInput, Skeleton, TextInput } from '@mantine/core';
+import { Checkbox, type CheckboxProps, Group, PasswordInput, Skeleton, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';

@@ -1,21 +1,17 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { memo, use, useState } from 'react';
-import type { CSSProperties } from 'react';
+import { type CSSProperties, memo, use, useState } from 'react';
 import { formatCount } from '@config-guardian/values';
-import { allFieldsQuery } from '../../api/values';
-import type { ValueField, ValueRow } from '../../api/values';
+import { allFieldsQuery, type ValueField, type ValueRow } from '../../api/values';
 import type { Draft } from '../../editing/document/drafts';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 import { fieldNameOf } from './field-names';
 import { DraftConflict, DraftError, FieldValue } from './field-value';
 import { RestartRow } from './restart-row';
-import { FilterContext, useTable } from './table-context';
-import type { CellAddress } from './table-context';
+import { type CellAddress, FilterContext, useTable } from './table-context';
 import { CellMenu } from './table-menu';
-import { useRowDrafts } from './use-row-drafts';
-import type { DraftLookup, RowDrafts } from './use-row-drafts';
+import { type DraftLookup, type RowDrafts, useRowDrafts } from './use-row-drafts';
 import { ValueMarks } from './value-marks';
 import { QueryError } from '../../ui/query-view';
 

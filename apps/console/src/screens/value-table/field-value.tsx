@@ -12,8 +12,7 @@ import { notifyError } from '../../ui/notices';
 import { needsQuotes, revealBidiControls } from '../../ui/user-text';
 import { labelOf } from './field-names';
 import type { CellAddress } from './table-context';
-import { parseIfValid } from './use-row-drafts';
-import type { DraftValue } from './use-row-drafts';
+import { type DraftValue, parseIfValid } from './use-row-drafts';
 
 interface FieldValueProps extends CellAddress {
   readonly field: ValueField;

@@ -1,7 +1,5 @@
-import { useQueries } from '@tanstack/react-query';
-import type { UseQueryResult } from '@tanstack/react-query';
-import { createContext, use } from 'react';
-import type { ReactNode } from 'react';
+import { useQueries, type UseQueryResult } from '@tanstack/react-query';
+import { createContext, type ReactNode, use } from 'react';
 import { type PendingRestart, pendingRestartsQuery } from '../../api/pending-restarts';
 import type { ValueColumn } from '../../api/values';
 import { RestartLabel } from '../../editing/publishing/pending-restarts';

@@ -1,13 +1,11 @@
-import { useProjectFamily } from '../../ui/project-family';
-import type { ProjectFamily } from '../../ui/project-family';
+import { type ProjectFamily, useProjectFamily } from '../../ui/project-family';
 import { environmentNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { MenuButton, MenuItem, MenuLink } from '../../ui/menu-button';
 import { UserText } from '../../ui/user-text';
 import { usePromotionTargets } from '../promotion/use-promotion-targets';
 import { labelOf } from './field-names';
-import { useTable } from './table-context';
-import type { CellAddress, TableScope } from './table-context';
+import { type CellAddress, type TableScope, useTable } from './table-context';
 
 interface ProjectMenuProps extends Pick<TableScope, 'readable' | 'openDialog'> {
   readonly family: ProjectFamily;

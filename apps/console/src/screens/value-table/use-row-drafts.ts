@@ -1,5 +1,12 @@
-import { jsonText, parseStored, summarizeValue, tokensOf, valueAt } from '@config-guardian/values';
-import type { MaybeJson, ValueSummary } from '@config-guardian/values';
+import {
+  jsonText,
+  type MaybeJson,
+  parseStored,
+  summarizeValue,
+  tokensOf,
+  valueAt,
+  type ValueSummary,
+} from '@config-guardian/values';
 import { useQueries } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { revisionQuery } from '../../api/queries';

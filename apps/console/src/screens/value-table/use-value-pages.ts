@@ -2,8 +2,7 @@ import { hashKey, keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack
 import { useEffect } from 'react';
 import { defaultCooldownMs } from '../../api/freshness';
 import { Subject, useSubject } from '../../api/subject';
-import { valuesQuery, valuesRevisionQuery } from '../../api/values';
-import type { Folding, ValueFolder, ValuesFilter } from '../../api/values';
+import { type Folding, type ValueFolder, type ValuesFilter, valuesQuery, valuesRevisionQuery } from '../../api/values';
 
 export interface Folders {
   readonly folding: Folding;

@@ -1,7 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { ValueMark } from '../../api/values';
-import { Icon } from '../../ui/icons';
-import type { IconName } from '../../ui/icons';
+import { Icon, type IconName } from '../../ui/icons';
 import { formatInZone } from '../../ui/scheduled-time';
 
 type MarkType = ValueMark['type'] | 'draft';

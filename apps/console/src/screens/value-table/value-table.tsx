@@ -1,14 +1,12 @@
 import { Link } from '@tanstack/react-router';
-import { useMemo } from 'react';
-import type { CSSProperties, KeyboardEvent } from 'react';
+import { type CSSProperties, type KeyboardEvent, useMemo } from 'react';
 import type { ValueFolder, ValueRow } from '../../api/values';
 import type { Draft } from '../../editing/document/drafts';
 import { EnvironmentBadge } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { RestartsProvider } from './restart-row';
 import { ConfigRows } from './config-rows';
-import { TableContext, useTable } from './table-context';
-import type { TableScope } from './table-context';
+import { TableContext, type TableScope, useTable } from './table-context';
 import type { Folders } from './use-value-pages';
 
 interface ValueTableProps extends TableScope {

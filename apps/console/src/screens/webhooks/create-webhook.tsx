@@ -4,8 +4,7 @@ import { api, dataOf } from '../../api/client';
 import { Dialog } from '../../ui/dialog';
 import { useChange } from '../../ui/use-change';
 import { CopyableText } from '../../ui/copyable-text';
-import type { WebhookInput } from './webhook-form';
-import { WebhookForm } from './webhook-form';
+import { WebhookForm, type WebhookInput } from './webhook-form';
 
 /** Shows the signing secret, which cannot be retrieved later. */
 export const SecretReveal = ({ secret, onDone }: { secret: string | undefined; onDone: () => void }) => (

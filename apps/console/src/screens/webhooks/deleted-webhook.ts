@@ -1,6 +1,5 @@
 import { webhookLabel } from '@config-guardian/values';
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import type { Restorable } from '../../shell/restore-deleted';
 
 /** Describes how to restore a deleted webhook. */

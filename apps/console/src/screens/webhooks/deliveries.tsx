@@ -1,8 +1,7 @@
 import { Group } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import type { ApiSchemas } from '../../api/client';
-import { api, dataOf } from '../../api/client';
+import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { deliveriesQuery, deliveryQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import { QueryView } from '../../ui/query-view';

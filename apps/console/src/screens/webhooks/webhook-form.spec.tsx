@@ -2,8 +2,7 @@
 import { screen, waitFor } from '@testing-library/react';
 import { mockApi, renderPage } from '../../../test/render-page';
 import type { ApiSchemas } from '../../api/client';
-import type { WebhookInput } from './webhook-form';
-import { WebhookForm } from './webhook-form';
+import { WebhookForm, type WebhookInput } from './webhook-form';
 
 const initialInput: WebhookInput = {
   url: 'https://chat.example.com/',

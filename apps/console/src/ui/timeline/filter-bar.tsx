@@ -2,8 +2,7 @@ import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import type { ReactNode } from 'react';
 import { TimeFilter } from './time-filter';
-import { timeParams } from './time-search';
-import type { TimeSearch } from './time-search';
+import { timeParams, type TimeSearch } from './time-search';
 import './filter-bar.css';
 
 interface FilterBarProps {

@@ -2,8 +2,7 @@ import { Select, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { DateTimeInput } from '../date-time-input';
 import { fromDateTimeField, validateDateTimeField } from '../local-time';
-import { useSyncedText } from './filter-inputs';
-import type { FilterInputProps } from './filter-inputs';
+import { type FilterInputProps, useSyncedText } from './filter-inputs';
 import { latestDayOf, marginOf, marginsInMinutes, parseClockTime, presetDurationsMs, toFieldValue } from './time-range';
 import type { TimeSearch } from './time-search';
 

@@ -1,9 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { createSecretKey } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
+import { createSecretKey, type KeyObject } from 'node:crypto';
 import { RequestFingerprinter } from '../../common/http/request-fingerprint';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings, JwtSecret } from '../../common/settings/settings';
+import { type JwtSecret, SETTINGS, type Settings } from '../../common/settings/settings';
 import { sharedSecrets } from '../../common/settings/shared-secrets';
 
 /**

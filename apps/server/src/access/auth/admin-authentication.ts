@@ -2,8 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { TokenExpiredError } from '@nestjs/jwt';
 import type { Request } from 'express';
 import type { Caller } from '../../common/caller';
-import type { ContextRequest } from '../../common/http/request-context';
-import { linearizable } from '../../common/http/request-context';
+import { type ContextRequest, linearizable } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { refreshFamilies } from '../users/refresh-families.table';
@@ -11,8 +10,7 @@ import { requireActor } from '../users/users.permissions';
 import { bearerToken, JwtStrategy, unknownSecretMessage } from './jwt.strategy';
 import { hashApiToken, isApiToken } from './api-token';
 import { runStrategy } from './run-strategy';
-import type { VerifiedToken } from './verified-tokens';
-import { VerifiedTokenCache } from './verified-tokens';
+import { type VerifiedToken, VerifiedTokenCache } from './verified-tokens';
 
 /** An API token is opaque. Its owner is looked up in the replicated state by hash. */
 export interface ApiTokenCredential {

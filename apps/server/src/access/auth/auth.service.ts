@@ -1,8 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
-import type { RequestContext } from '../../common/http/request-context';
-import { linearizable } from '../../common/http/request-context';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
+import { linearizable, type RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { rateLimited } from '../limits/rate-limited';
@@ -23,8 +21,7 @@ import { endSession } from './commands/end-session.command';
 import { renewSession } from './commands/renew-session.command';
 import { CredentialCheck } from '../users/credential-check';
 import { requireOwnCertificate } from './own-certificate';
-import type { RefreshToken } from './refresh-token';
-import { mintRefreshToken, parseRefreshToken } from './refresh-token';
+import { mintRefreshToken, parseRefreshToken, type RefreshToken } from './refresh-token';
 import type { SessionClient } from './session-client.rules';
 
 /** A refresh token sent by a client, and the stored session (token family) that it belongs to. */

@@ -1,8 +1,6 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import type { LeaderTask } from '../../storage/consensus/leader-tasks';
-import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../../storage/consensus/leader-tasks';
 import type { RefreshFamilyEntity } from '../users/refresh-family.entity';
 import { refreshFamilies } from '../users/refresh-families.table';
 import { purgeExpiredSessions } from './commands/purge-expired-sessions.command';

@@ -1,5 +1,4 @@
-import type { CommandDefinition, CommandResult } from '../../storage/consensus/command';
-import { defineCommand } from '../../storage/consensus/command';
+import { type CommandDefinition, type CommandResult, defineCommand } from '../../storage/consensus/command';
 import { refreshFamilies } from '../users/refresh-families.table';
 import type { SessionKind } from '../users/refresh-family.entity';
 

@@ -1,8 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsString, Matches, ValidateIf } from 'class-validator';
 import { IsStringUpTo } from '../../common/http/validation/bounds';
-import type { SessionKind } from '../users/refresh-family.entity';
-import { sessionKinds } from '../users/refresh-family.entity';
+import { type SessionKind, sessionKinds } from '../users/refresh-family.entity';
 
 const sessionId = {
   pattern: '^[0-9a-f]{64}$',

@@ -1,10 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { In } from 'typeorm';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
-import type { Page, PageQuery } from '../../common/http/pagination/page';
-import { decodeCursor, toPage } from '../../common/http/pagination/page';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
+import { decodeCursor, type Page, type PageQuery, toPage } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';

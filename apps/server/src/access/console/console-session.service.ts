@@ -1,16 +1,14 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
 import { randomUUID } from 'node:crypto';
-import type { ShortSessions } from '../sso/sso.service';
-import { SsoService } from '../sso/sso.service';
+import { type ShortSessions, SsoService } from '../sso/sso.service';
 import type { LoginDto, TokenPairDto } from '../auth/auth.dto';
 import { AuthService, sessionTtlMs } from '../auth/auth.service';
 import { describeBrowser } from '../auth/session-client';
 import type { ContextRequest } from '../../common/http/request-context';
 import { Rejected } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import type { PasswordLogin } from '../../common/settings/sso-settings';
-import type { Settings } from '../../common/settings/settings';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { UserDto } from '../users/users.dto';
 import { hasSsoAccount } from '../users/accounts.table';

@@ -1,8 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { RequestHandler } from 'express';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { createPseudonymizer } from '../../common/settings/shared-secrets';
 import { createClientAddressResolver } from '../../common/http/server/trusted-proxy';
 import { sendProblem } from '../../common/http/problem-details.filter';

@@ -1,5 +1,4 @@
-import type { RateLimiterAbstract } from 'rate-limiter-flexible';
-import { RateLimiterRes, RateLimiterMemory, RateLimiterRedis } from 'rate-limiter-flexible';
+import { type RateLimiterAbstract, RateLimiterMemory, RateLimiterRedis, RateLimiterRes } from 'rate-limiter-flexible';
 import { reject } from '../../common/problems/rejected';
 import { describeWait, toRetrySeconds } from './rate-limited';
 import type { RedisConnections } from '../../storage/redis/redis-connections';

@@ -1,6 +1,5 @@
 import { Global, Module } from '@nestjs/common';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { createPseudonymizer } from '../../common/settings/shared-secrets';
 import { RedisConnections } from '../../storage/redis/redis-connections';
 import { AddressLimit } from './address-limit';

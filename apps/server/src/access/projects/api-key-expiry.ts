@@ -1,10 +1,8 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { TableWalk } from '../../storage/consensus/state/table-walk';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../storage/consensus/domain-events';
-import type { LeaderTask } from '../../storage/consensus/leader-tasks';
-import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../../storage/consensus/leader-tasks';
 import type { ApiKeyEntity } from './api-key.entity';
 import { expireApiKeys } from './commands/expire-api-keys.command';
 import { apiKeyRegenerated } from './project.events';

@@ -1,12 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import type { FailureLimit } from '../limits/failure-limit';
-import { FailureLimits } from '../limits/failure-limit';
+import { type FailureLimit, FailureLimits } from '../limits/failure-limit';
 import { networkOf } from '../limits/network-of';
 import { reject } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { hashApiKey, hasApiKeyLength } from './api-key';
-import type { ApiKeyGrant } from './api-key-grant';
-import { defaultKeyName, PermittedConfigs } from './api-key-grant';
+import { type ApiKeyGrant, defaultKeyName, PermittedConfigs } from './api-key-grant';
 import { findApiKey } from './api-key-use.rules';
 import { apiKeys, namedApiKeys } from './projects.table';
 

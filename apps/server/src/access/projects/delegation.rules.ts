@@ -1,5 +1,4 @@
-import type { Caller } from '../../common/caller';
-import { hasAllowedCredential, rejectApiToken } from '../../common/caller';
+import { type Caller, hasAllowedCredential, rejectApiToken } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';

@@ -1,7 +1,6 @@
 import type { KnownProject } from '../../storage/consensus/command.registry';
 import type { DeletionEntity } from '../../storage/consensus/deletions/deletion.entity';
-import type { Deleted } from '../../storage/consensus/deletions/deletion.rules';
-import { deletedRows, findDeleted } from '../../storage/consensus/deletions/deletion.rules';
+import { type Deleted, deletedRows, findDeleted } from '../../storage/consensus/deletions/deletion.rules';
 import { deletions } from '../../storage/consensus/deletions/deletions.table';
 import type { StateView } from '../../storage/consensus/state/state';
 import { parseProjectName } from './environment.rules';

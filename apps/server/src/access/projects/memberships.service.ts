@@ -1,8 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
-import type { Page, PageQuery } from '../../common/http/pagination/page';
-import { decodeCursor, toPage } from '../../common/http/pagination/page';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
+import { decodeCursor, type Page, type PageQuery, toPage } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { encodeKey } from '../../storage/consensus/state/table-definition';

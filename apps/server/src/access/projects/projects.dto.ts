@@ -11,8 +11,7 @@ import type { RoleName } from '../roles/role.entity';
 import { roleNames } from '../roles/role.rules';
 import { UserDto } from '../users/users.dto';
 import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
-import type { Ability } from './project-abilities';
-import { abilities } from './project-abilities';
+import { abilities, type Ability } from './project-abilities';
 
 const exampleProjectId = '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22';
 const nameProperty = {

@@ -12,8 +12,7 @@ import {
   systemAdminOfProject,
 } from '../roles/roles.permissions';
 import { requireActor } from '../users/users.permissions';
-import type { DeletedProject } from './deleted-project.rules';
-import { findDeletedProject } from './deleted-project.rules';
+import { type DeletedProject, findDeletedProject } from './deleted-project.rules';
 import { environmentOf } from './environment.rules';
 import { requireProject } from './project.rules';
 import { projects } from './projects.table';

@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { namedPage } from '../../common/http/pagination/named-page';
 import type { Page } from '../../common/http/pagination/page';
 import { withEtagInRejection } from '../../common/http/etag-in-rejection';
@@ -28,28 +27,28 @@ import { mayCopyProject } from './delegation.rules';
 import { abilitiesOf } from './project-abilities';
 import { environmentOf, parseProjectName } from './environment.rules';
 import type { ProjectEntity } from './project.entity';
-import type { ProjectView } from './project.rules';
 import {
   namedApiKeysOf,
   parentNameOf,
   projectEtag,
+  type ProjectView,
   requireProject,
   toListedProject,
   toProjectView,
 } from './project.rules';
-import type {
-  ApiKeyDto,
-  CreateApiKeyDto,
-  CreatedApiKeyDto,
-  CreatedProjectDto,
-  CreateProjectDto,
-  ListProjectsQuery,
-  ProjectPermissionsDto,
-  RegenerateApiKeyDto,
-  RegeneratedApiKeyDto,
-  UpdateProjectDto,
+import {
+  type ApiKeyDto,
+  type CreateApiKeyDto,
+  type CreatedApiKeyDto,
+  type CreatedProjectDto,
+  type CreateProjectDto,
+  keyNamePattern,
+  type ListProjectsQuery,
+  type ProjectPermissionsDto,
+  type RegenerateApiKeyDto,
+  type RegeneratedApiKeyDto,
+  type UpdateProjectDto,
 } from './projects.dto';
-import { keyNamePattern } from './projects.dto';
 import { mayRestore } from './projects.permissions';
 import { projects } from './projects.table';
 import { visibleProjects } from './visible-projects.rules';

@@ -1,5 +1,9 @@
-import type { ReferenceDefinition } from '../../storage/consensus/state/table-definition';
-import { deletedWith, defineTable, stamps } from '../../storage/consensus/state/table-definition';
+import {
+  defineTable,
+  deletedWith,
+  type ReferenceDefinition,
+  stamps,
+} from '../../storage/consensus/state/table-definition';
 import { groupRoles, roles } from '../roles/roles.table';
 import { teamRoles } from '../roles/teams.table';
 import { ApiKeyTrackingEntity } from './api-key-tracking.entity';

@@ -1,6 +1,5 @@
 import { auditor, auditReader } from '../../storage/audit/audit.permissions';
-import type { Caller } from '../../common/caller';
-import { hasRestrictedToken } from '../../common/caller';
+import { type Caller, hasRestrictedToken } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
 import type { Permission, PermissionRule } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';

@@ -1,7 +1,6 @@
 import { ScriptedProxy } from '../../../../../libs/client/test/scripted-proxy';
 import { SigningProvider } from '../../../../../test/support/access/signing-provider';
-import type { SignInAttempt } from './identity-provider';
-import { IdentityProvider } from './identity-provider';
+import { IdentityProvider, type SignInAttempt } from './identity-provider';
 
 const attempt: SignInAttempt = { state: 'the state', nonce: 'the nonce', verifier: 'v'.repeat(43), to: '/console/' };
 const callbackQuery = '?code=one&state=the+state&session_state=of-its-own';

@@ -4,14 +4,11 @@ import type * as OpenId from 'openid-client';
 import { fetchOutbound } from '../../common/http/outbound-proxy';
 import { reject } from '../../common/problems/rejected';
 import type { ProxySettings } from '../../common/settings/proxy-settings';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import type { GroupsProblem } from '../users/account.entity';
 import { describeGroupsProblem } from '../users/groups-warning';
-import type { Claims } from './claims';
-import { parseEmail, parseGroups, findMissingClaim, parseName } from './claims';
-import type { ProviderFailure } from './provider-errors';
-import { describeFailure, signInProblem, unavailableProblem } from './provider-errors';
+import { type Claims, findMissingClaim, parseEmail, parseGroups, parseName } from './claims';
+import { describeFailure, type ProviderFailure, signInProblem, unavailableProblem } from './provider-errors';
 
 /** The state that the browser keeps while it is redirected to the identity provider and back. */
 export interface SignInAttempt {

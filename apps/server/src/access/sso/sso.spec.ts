@@ -12,8 +12,7 @@ import { changeGroups } from './commands/change-groups.command';
 import { linkAccount } from './commands/link-account.command';
 import { refuseAccount } from './commands/refuse-account.command';
 import { renewAccount } from './commands/renew-account.command';
-import type { SignIn } from './commands/sign-in.command';
-import { signIn } from './commands/sign-in.command';
+import { type SignIn, signIn } from './commands/sign-in.command';
 import { providerSessions } from './provider-sessions.table';
 
 let log: MachineWithLog;

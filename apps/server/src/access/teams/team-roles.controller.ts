@@ -12,8 +12,7 @@ import { projectRole } from '../roles/roles.permissions';
 import { requireTeam } from '../roles/team.rules';
 import { teamRoles } from '../roles/teams.table';
 import { revokeTeamRole } from './commands/revoke-team-role.command';
-import type { SetTeamRole } from './commands/set-team-role.command';
-import { setTeamRole } from './commands/set-team-role.command';
+import { type SetTeamRole, setTeamRole } from './commands/set-team-role.command';
 import { GrantTeamRoleDto, TeamQuery, TeamRoleDto } from './team-roles.dto';
 
 const writeProblems = ['project-not-found', 'team-not-found'] as const;

@@ -1,7 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, IsInt, Max, Min, ValidateIf } from 'class-validator';
-import type { TokenScope } from '../../common/caller';
-import { tokenScopes } from '../../common/caller';
+import { type TokenScope, tokenScopes } from '../../common/caller';
 import { IsName, nameSchema } from '../../common/http/validation/is-name';
 import type { RoleName } from '../roles/role.entity';
 import { roleNames } from '../roles/role.rules';

@@ -1,7 +1,6 @@
 import { defineTable } from '../../storage/consensus/state/table-definition';
 import type { StateView } from '../../storage/consensus/state/state';
-import { AccountEntity } from './account.entity';
-import type { GroupsProblem } from './account.entity';
+import { AccountEntity, type GroupsProblem } from './account.entity';
 import { deletedWithUser } from './users.table';
 
 export const accounts = defineTable<AccountEntity>()({

@@ -2,8 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { availableParallelism } from 'node:os';
 import { BoundedQueue } from '../../common/bounded-queue';
 import type { Deadline } from '../../common/deadline';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { hashPassword, passwordMatches } from './password';
 
 const maxConcurrentHashes = Math.min(2, availableParallelism());

@@ -1,7 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { Inject, Injectable } from '@nestjs/common';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { reject } from '../../common/problems/rejected';
 
 const strictMinLength = 12;

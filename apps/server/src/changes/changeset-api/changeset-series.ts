@@ -1,6 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { JsonText } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { JsonText, type Warning } from '@config-guardian/values';
 import { configGrowthBytes } from '../../content/configs/config-growth';
 import { bypassesApproval, intentOf } from '../../content/write-gate/change-intent';
 import type { ChangeIntent } from '../../content/write-gate/change-intent.rules';
@@ -8,28 +7,34 @@ import { enforceEmergencyLimit } from '../../content/write-gate/change-request.r
 import type { RequestContext } from '../../common/http/request-context';
 import { ResponseBudget } from '../../common/http/pagination/response-budget';
 import { ErrorList } from '../../common/problems/input-errors';
-import { describeErrors, reject, Rejected } from '../../common/problems/rejected';
-import type { InputError } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { describeErrors, type InputError, reject, Rejected } from '../../common/problems/rejected';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { mapInSlices } from '../../common/time-slicer';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { ChangeInput } from '../changesets/change-input';
-import { toChangesetResponse, ChangesetHistory, withAuthor } from '../changesets/changeset-history';
-import type { ChangesetResponse } from '../changesets/changeset-history';
-import { ChangesetWriter } from '../changesets/changeset-writer';
-import type { ChangesetInput } from '../changesets/changeset-writer';
+import {
+  ChangesetHistory,
+  type ChangesetResponse,
+  toChangesetResponse,
+  withAuthor,
+} from '../changesets/changeset-history';
+import { type ChangesetInput, ChangesetWriter } from '../changesets/changeset-writer';
 import type { DryRunResponse } from './changesets.service';
-import type { SimulatedItem, DryRunItem, SizedDryRunItem } from '../changesets/dry-run-item';
 import { errorsAt } from '../changesets/item-errors';
 import { asItemRejection } from '../changesets/map-items';
-import { inBatches, withEventLoopBreaks, batchLengths, peakGrowth, sumByBatch } from '../changesets/series-batches';
-import type { ChangeInputs } from '../changesets/series-batches';
+import {
+  batchLengths,
+  type ChangeInputs,
+  inBatches,
+  peakGrowth,
+  sumByBatch,
+  withEventLoopBreaks,
+} from '../changesets/series-batches';
 import { SeriesCommands } from './series-commands';
 import { termsOf, WriteWarnings } from '../../content/write-gate/write-warnings';
 import type { Submission } from '../../content/write-gate/warning-source';
 import { type WriteInspection, isFullBatch } from '../../content/write-gate/write-inspection';
-import { toCheckedWrite } from '../changesets/dry-run-item';
+import { type DryRunItem, type SimulatedItem, type SizedDryRunItem, toCheckedWrite } from '../changesets/dry-run-item';
 
 export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' | 'previewedRequest' | 'reads'> {
   /** Any number of items, at most one per config. Iterated twice; both passes must yield the same items. */

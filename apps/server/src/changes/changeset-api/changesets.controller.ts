@@ -18,8 +18,7 @@ import {
   ListChangesetsQuery,
   RevertChangesetDto,
 } from '../changesets/changesets.dto';
-import { ChangesetsService } from './changesets.service';
-import type { DryRunResponse } from './changesets.service';
+import { ChangesetsService, type DryRunResponse } from './changesets.service';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import { WriteWarnings } from '../../content/write-gate/write-warnings';
 import { WarningsQuery } from '../../common/http/warnings.dto';

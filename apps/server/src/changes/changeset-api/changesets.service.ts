@@ -3,14 +3,16 @@ import { shorten } from '@config-guardian/values';
 import { bypassesApproval, enforceIntentLimits, intentOf } from '../../content/write-gate/change-intent';
 import type { Page } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
-import { reject, Rejected } from '../../common/problems/rejected';
-import type { InputError } from '../../common/problems/rejected';
+import { type InputError, reject, Rejected } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { parseChangeInputs } from '../changesets/change-input';
-import { ChangesetHistory, toChangesetResponse, withAuthor } from '../changesets/changeset-history';
-import type { ChangesetResponse } from '../changesets/changeset-history';
-import { ChangesetWriter } from '../changesets/changeset-writer';
-import type { ChangesetInput } from '../changesets/changeset-writer';
+import {
+  ChangesetHistory,
+  type ChangesetResponse,
+  toChangesetResponse,
+  withAuthor,
+} from '../changesets/changeset-history';
+import { type ChangesetInput, ChangesetWriter } from '../changesets/changeset-writer';
 import { projectsOf } from '../changesets/changeset.rules';
 import type { CreateChangesetDto, ListChangesetsQuery, RevertChangesetDto } from '../changesets/changesets.dto';
 import type { DryRunItem } from '../changesets/dry-run-item';

@@ -13,8 +13,7 @@ import type { AuditRecordEntity } from '../../storage/consensus/tables/audit-rec
 import type { AppliedEntry } from '../../storage/consensus/state-machine';
 import { grantRole } from '../../access/roles/commands/grant-role.command';
 import { revokeRole } from '../../access/roles/commands/revoke-role.command';
-import type { ChangesetItem } from './changeset.rules';
-import { hashProjectIds, hashChangeset } from './changeset.rules';
+import { type ChangesetItem, hashChangeset, hashProjectIds } from './changeset.rules';
 import { extractSummaryHash } from '../../common/problems/released-messages';
 import { changesetItems, rejectedChangesets } from './tables/changesets.table';
 import type { ApplyChangeset } from './changeset-payload';

@@ -1,7 +1,6 @@
 import type { JsonText, JsonValue } from '@config-guardian/values';
 import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
-import { Rejected, reject } from '../../common/problems/rejected';
-import type { InputError } from '../../common/problems/rejected';
+import { type InputError, reject, Rejected } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';
 import type { ConfigName } from '../../common/config-name';
 import type { BaseVersionField } from '../../content/configs/config-base.rules';

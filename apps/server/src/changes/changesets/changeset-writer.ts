@@ -3,39 +3,46 @@ import { randomUUID } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { JsonText } from '@config-guardian/values';
 import { diffContents } from '../../content/configs/diff/text-diff';
-import { previewPolicy, toChangesetFields, toCommandFields } from '../../content/write-gate/change-intent';
-import type { IntentInput } from '../../content/write-gate/change-intent';
+import {
+  type IntentInput,
+  previewPolicy,
+  toChangesetFields,
+  toCommandFields,
+} from '../../content/write-gate/change-intent';
 import type { ChangeIntent } from '../../content/write-gate/change-intent.rules';
 import type { RequestContext } from '../../common/http/request-context';
 import { ResponseBudget } from '../../common/http/pagination/response-budget';
 import { limitErrors } from '../../common/problems/input-errors';
 import { Rejected, reject } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { configs } from '../../content/configs/tables/configs.table';
 import { configGrowthBytes } from '../../content/configs/config-growth';
 import { enforceCopyLimits } from '../../content/configs/copies/copy-limits.rules';
 import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
-import { ConsensusService } from '../../storage/consensus/consensus.service';
-import type { Executed } from '../../storage/consensus/consensus.service';
+import { ConsensusService, type Executed } from '../../storage/consensus/consensus.service';
 import { namedSchema } from '../../content/schemas/named-schema';
 import { hasTemplates } from '../../content/secret-values/secret.rules';
 import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
-import { storedOperationOf } from './change-input';
-import type { ChangeInput } from './change-input';
+import { type ChangeInput, storedOperationOf } from './change-input';
 import type { AppliedChangeset, ApplyChangeset, UndoneChange } from './changeset-payload';
 import { itemSizeBytes, enforceChangesetLimits } from './changeset-size';
 import {
-  isNoOpItem,
+  type ChangesetItem,
   commandByOperation,
+  isNoOpItem,
   lastVersionOf,
   qualifiedKeyOf,
   requireBaseItemWrites,
+  type SiblingItem,
 } from './changeset.rules';
-import type { ChangesetItem, SiblingItem } from './changeset.rules';
 import { applyChangeset, restoreLastGood } from './commands/apply-changeset.command';
-import { targetSchema, toCheckedWrite } from './dry-run-item';
-import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item';
+import {
+  type DryRunItem,
+  type SimulatedItem,
+  type SizedDryRunItem,
+  targetSchema,
+  toCheckedWrite,
+} from './dry-run-item';
 import { ExpiryWarnings } from './warnings/expiry-warnings';
 import { errorsAt, tryEach } from './item-errors';
 import { baseVersionField, ItemValidator } from './item-validator';

@@ -21,7 +21,11 @@ import { PageQuery } from '../../common/http/pagination/page';
 import { InputErrorDto } from '../../common/http/problem-docs';
 import { nameProperty } from '../../common/http/stamped.dto';
 import type { RevisionOperation } from '../../content/configs/tables/config-revision.entity';
-import { ChangeDto, PlainDataProperty } from '../../content/configs/history/config-revisions.dto';
+import {
+  ChangeDto,
+  ContentRemovedProperty,
+  PlainDataProperty,
+} from '../../content/configs/history/config-revisions.dto';
 import { keyPattern } from '../../content/configs/config.rules';
 import { configContentProperty, keyProperty, versionProperty } from '../../content/configs/configs.dto';
 import { AnyJson } from '../../content/schemas/any-json';
@@ -30,7 +34,6 @@ import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../../co
 import { exampleSchemaId } from '../../content/schemas/schemas.dto';
 import { maxPatchOperations } from './patches/patch-content';
 import { ExpiryWarningDto } from './warnings/expiry-warning.dto';
-import { ContentRemovedProperty } from '../../content/configs/history/config-revisions.dto';
 import type { RemovalReason } from '../../storage/database/columns';
 import { IsIntBetween, IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
 import { WarningsProperty } from '../../common/http/warnings.dto';

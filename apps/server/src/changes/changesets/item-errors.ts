@@ -1,5 +1,4 @@
-import { Rejected } from '../../common/problems/rejected';
-import type { InputError, RejectionCode } from '../../common/problems/rejected';
+import { type InputError, Rejected, type RejectionCode } from '../../common/problems/rejected';
 
 export interface RejectedItem {
   readonly position: number;

@@ -5,17 +5,19 @@ import { hasSchedules } from '../../content/write-gate/emergency-writes.rules';
 import { temporaryValuesOf } from '../../content/write-gate/temporary-values.rules';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
-import { ChangeValidator } from '../../content/configs/change-validator';
-import type { SerializedContent } from '../../content/configs/change-validator';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
+import { ChangeValidator, type SerializedContent } from '../../content/configs/change-validator';
 import type { BaseVersionField } from '../../content/configs/config-base.rules';
 import { requireConfig } from '../../content/configs/config.rules';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { ChangeInput } from './change-input';
-import { requireExpectedVersion, requireValidBaseVersion } from './changeset.rules';
-import type { ChangesetItem, SiblingItem } from './changeset.rules';
+import {
+  type ChangesetItem,
+  requireExpectedVersion,
+  requireValidBaseVersion,
+  type SiblingItem,
+} from './changeset.rules';
 import { contentJobs } from './content-jobs';
 
 /** Validates one requested change against the current state, and turns it into an item of a command. */

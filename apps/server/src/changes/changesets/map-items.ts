@@ -2,8 +2,7 @@ import type { RequestContext } from '../../common/http/request-context';
 import { problems } from '../../common/problems/problems';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';
-import type { RejectedItem } from './item-errors';
-import { throwIfAnyRejected } from './item-errors';
+import { type RejectedItem, throwIfAnyRejected } from './item-errors';
 import type { ChangeInput } from './change-input';
 
 /** Maps each item, yielding to the event loop in between. Rejects with the errors of all failed items. */

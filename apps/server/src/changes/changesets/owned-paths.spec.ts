@@ -1,5 +1,4 @@
-import { inverseOf, rebaseInverse } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { inverseOf, type JsonValue, rebaseInverse } from '@config-guardian/values';
 import { findOwnedPaths } from './owned-paths';
 
 const pathsOf = (original: JsonValue, current: JsonValue) =>

@@ -4,6 +4,7 @@ import {
   applyInverse,
   diffJson,
   isJsonArray,
+  type JsonValue,
   leavesOf,
   parseContent,
   parseInverse,
@@ -12,7 +13,6 @@ import {
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
 import { maxPatchOperations } from './patches/patch-content';
 
 export interface OwnedPathsInput {

@@ -19,8 +19,7 @@ import {
   setTimer,
 } from '../../content/write-gate/change-request.rules';
 import { changeRequests, temporaryChanges } from '../../content/pending-changes/change-request.table';
-import { recordEmergency } from '../../content/write-gate/enforce-protection.rules';
-import type { AuthorizedContext } from '../../content/write-gate/enforce-protection.rules';
+import { type AuthorizedContext, recordEmergency } from '../../content/write-gate/enforce-protection.rules';
 import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules';
 import { findEmergencyRejection, writeRulesOf } from '../../content/write-gate/write-policy.rules';
 import { reject } from '../../common/problems/rejected';
@@ -30,8 +29,7 @@ import type { WritableState } from '../../storage/consensus/state/transaction';
 import { tokens } from '../../access/tokens/tokens.table';
 import { isSuspended } from '../../access/users/suspension.rules';
 import type { AppliedItem, ApplyChangeset, UndoneChange } from './changeset-payload';
-import { projectsOf } from './changeset.rules';
-import type { ChangesetItem } from './changeset.rules';
+import { type ChangesetItem, projectsOf } from './changeset.rules';
 import { releaseOwnership } from '../../content/write-gate/value-ownership.rules';
 
 /** A scheduled change that is later than this is not published automatically. */

@@ -1,15 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import type { Page, PageQuery } from '../../common/http/pagination/page';
-import { decodeCursor, toPage } from '../../common/http/pagination/page';
+import { decodeCursor, type Page, type PageQuery, toPage } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { encodeKey } from '../../storage/consensus/state/table-definition';
 import { generateApiKey } from '../../access/projects/api-key';
-import type { ProjectView } from '../../access/projects/project.rules';
-import { requireProject, toListedProject, toProjectView } from '../../access/projects/project.rules';
+import { type ProjectView, requireProject, toListedProject, toProjectView } from '../../access/projects/project.rules';
 import type { CreatedProjectDto } from '../../access/projects/projects.dto';
 import { environments } from '../../access/projects/projects.table';
 import { createEnvironment, createEnvironmentV2 } from './commands/create-environment.command';

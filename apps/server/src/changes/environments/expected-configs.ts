@@ -1,16 +1,14 @@
 // Pins a promotion to its dry run. The client returns the previewed versions as `expected`: for each config, the base
 // project's version to promote (the source) and the environment's version to replace (the target).
 import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
-import type { InputError } from '../../common/problems/rejected';
-import { reject, Rejected } from '../../common/problems/rejected';
+import { type InputError, reject, Rejected } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
 import type { ConfigEntity } from '../../content/configs/tables/config.entity';
 import { hasSameContentAs } from '../../content/configs/config.rules';
 import type { StateView } from '../../storage/consensus/state/state';
 import { ErrorList } from '../../common/problems/input-errors';
-import type { PlannedConfig, PromotionInput } from './promotion-plan';
-import { sourceVersionOf } from './promotion-plan';
+import { type PlannedConfig, type PromotionInput, sourceVersionOf } from './promotion-plan';
 import { ExpectedConfigDto, IncludedOverrideDto } from './promotions.dto';
 
 const pipe = new StrictValidationPipe();

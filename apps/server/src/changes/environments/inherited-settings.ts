@@ -4,8 +4,7 @@ import { requireProject } from '../../access/projects/project.rules';
 import { protectionOf } from '../../access/projects/protection.rules';
 import { safeguardsOf } from '../../content/write-gate/safeguards.rules';
 import type { StateView } from '../../storage/consensus/state/state';
-import { hasCopyableSafeguards } from './project-copy.rules';
-import type { Inheritance } from './project-copy.rules';
+import { hasCopyableSafeguards, type Inheritance } from './project-copy.rules';
 
 interface NewEnvironment {
   /** The base project. */

@@ -1,9 +1,7 @@
-import type { ResponseBudget } from '../../common/http/pagination/response-budget';
-import { bytesOf } from '../../common/http/pagination/response-budget';
+import { bytesOf, type ResponseBudget } from '../../common/http/pagination/response-budget';
 import { mapInSlices } from '../../common/time-slicer';
 import { batchOverrides } from './merge/merge-reply';
-import type { OverrideText, OverrideView } from './merge/merge-texts';
-import { toOverrideView } from './merge/merge-texts';
+import { type OverrideText, type OverrideView, toOverrideView } from './merge/merge-texts';
 import type { PromotedConfig } from './promoted-changes';
 
 /** `isCut` means that the values are omitted. `combines` counts the overrides that a collapsed entry stands for. */

@@ -1,5 +1,12 @@
-import { createWarning, findBlockedIncludes, findSkippedKeys, formatConfigPath } from '@config-guardian/values';
-import type { PromotionOmissions, SkipReason, Warning } from '@config-guardian/values';
+import {
+  createWarning,
+  findBlockedIncludes,
+  findSkippedKeys,
+  formatConfigPath,
+  type PromotionOmissions,
+  type SkipReason,
+  type Warning,
+} from '@config-guardian/values';
 import { expiryOf } from '../../content/write-gate/temporary-values.rules';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { LinkedConfigDto } from '../changesets/linked-configs.dto';

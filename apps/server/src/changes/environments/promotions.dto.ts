@@ -16,8 +16,7 @@ import {
 import type { JsonValue, Warning } from '@config-guardian/values';
 import { ChangeIntentDto } from '../../content/write-gate/change-intent.dto';
 import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
-import { LinkedConfigsProperty } from '../changesets/linked-configs.dto';
-import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
+import { type LinkedConfigDto, LinkedConfigsProperty } from '../changesets/linked-configs.dto';
 import { keyPattern } from '../../content/configs/config.rules';
 import { keyProperty, versionProperty } from '../../content/configs/configs.dto';
 import { AnyJson } from '../../content/schemas/any-json';

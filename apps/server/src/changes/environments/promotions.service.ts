@@ -1,21 +1,18 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { escapeToken, JsonText } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { escapeToken, JsonText, type Warning } from '@config-guardian/values';
 import { intentOf } from '../../content/write-gate/change-intent';
 import { expiriesIn } from '../../content/write-gate/temporary-values.rules';
 import type { ChangeInput } from '../changesets/change-input';
 import type { ChangesetResponse } from '../changesets/changeset-history';
 import { linkedConfigsField } from '../changesets/linked-configs';
 import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
-import { ChangesetSeries } from '../changeset-api/changeset-series';
-import type { SeriesInput } from '../changeset-api/changeset-series';
+import { ChangesetSeries, type SeriesInput } from '../changeset-api/changeset-series';
 import type { DryRunResponse } from '../changeset-api/changesets.service';
 import type { RequestContext } from '../../common/http/request-context';
 import { ResponseBudget } from '../../common/http/pagination/response-budget';
 import { ErrorList } from '../../common/problems/input-errors';
 import { Rejected, reject } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { mapInSlices, TimeSlicer } from '../../common/time-slicer';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
@@ -30,16 +27,18 @@ import { canView } from '../../access/roles/can-view';
 import { projectRole } from '../../access/roles/roles.permissions';
 import { parseExpectedConfigs, parseIncludedOverrides, selectExpected } from './expected-configs';
 import { runMerge } from './merge/merge-reply';
-import { toOverrideView } from './merge/merge-texts';
-import type { OverrideView } from './merge/merge-texts';
-import { OverrideReport } from './override-report';
-import type { ConfigOverride } from './override-report';
+import { type OverrideView, toOverrideView } from './merge/merge-texts';
+import { type ConfigOverride, OverrideReport } from './override-report';
 import { PromotedChanges } from './promoted-changes';
-import { findLinkedConfigs, planPromotion, sourceVersionOf } from './promotion-plan';
-import type { PlannedConfig, PromotionInput } from './promotion-plan';
+import {
+  findLinkedConfigs,
+  type PlannedConfig,
+  planPromotion,
+  type PromotionInput,
+  sourceVersionOf,
+} from './promotion-plan';
 import type { PromoteDto, PromotionDto, SkippedConfigDto, UnmergedTextDto } from './promotions.dto';
-import { SourceOverrides } from './source-overrides';
-import type { IncludedConfig } from './source-overrides';
+import { type IncludedConfig, SourceOverrides } from './source-overrides';
 import { describeUnmerged } from './unmerged-texts';
 import { findPromotionWarnings } from './promotion-warnings';
 import { parsePreviewedRequest } from '../changesets/previewed-request.dto';

@@ -10,12 +10,10 @@ import { inBatches } from '../../common/batches';
 import type { ResponseBudget } from '../../common/http/pagination/response-budget';
 import type { ProblemCode } from '../../common/problems/problems';
 import { reject } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { mapInSlices, TimeSlicer } from '../../common/time-slicer';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
-import { ConfigVersions } from '../../content/configs/history/config-versions';
-import type { ProjectVersionLookup } from '../../content/configs/history/config-versions';
+import { ConfigVersions, type ProjectVersionLookup } from '../../content/configs/history/config-versions';
 import { hasSameContentAs } from '../../content/configs/config.rules';
 import { findCopy, requireNotCopy } from '../../content/configs/copies/copy.rules';
 import { configBases, configs } from '../../content/configs/tables/configs.table';
@@ -23,10 +21,8 @@ import { decideMergedTemplates } from '../../content/configs/template-activation
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { isTargetUnchanged } from './expected-configs';
 import { mergeJobs, runMerge } from './merge/merge-reply';
-import { OverrideReport } from './override-report';
-import type { ConfigOverride } from './override-report';
-import { PromotedChanges } from './promoted-changes';
-import type { PromotedConfig } from './promoted-changes';
+import { type ConfigOverride, OverrideReport } from './override-report';
+import { PromotedChanges, type PromotedConfig } from './promoted-changes';
 import type { PromotionInput } from './promotion-plan';
 import type { ExpectedConfigDto } from './promotions.dto';
 

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import { canonicalText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { canonicalText, type JsonValue } from '@config-guardian/values';
 import { cases } from '../../../../../test/support/runner/cases';
 import { replaceInJson } from './replace-in-json';
 

@@ -1,5 +1,10 @@
-import { maskPasswords, parseTemplate, passwordMask, sliceWellFormed } from '@config-guardian/values';
-import type { ValueLocation } from '@config-guardian/values';
+import {
+  maskPasswords,
+  parseTemplate,
+  passwordMask,
+  sliceWellFormed,
+  type ValueLocation,
+} from '@config-guardian/values';
 import { findValues } from '../../common/json/shortened-pointers';
 import { TimeSlicer } from '../../common/time-slicer';
 import { templatePrefix } from '../../content/secret-values/templates';

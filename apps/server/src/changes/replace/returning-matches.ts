@@ -7,23 +7,21 @@ import {
   parseContent,
   parseInverse,
   parseStored,
+  type PatchStep,
   rebaseInverse,
   serializeOrNull,
 } from '@config-guardian/values';
-import type { PatchStep } from '@config-guardian/values';
 import { changeRequestsOf } from '../../content/write-gate/change-request.rules';
 import { changeRequests, temporaryValues } from '../../content/pending-changes/change-request.table';
 import { contentJobs } from '../changesets/content-jobs';
 import { isTextGuard } from '../changesets/patches/patch-content';
 import type { RequestContext } from '../../common/http/request-context';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { TimeSlicer } from '../../common/time-slicer';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
-import { replaceInJson } from './replace-in-json';
-import type { Replacement } from './replace-in-json';
+import { replaceInJson, type Replacement } from './replace-in-json';
 import type { ReturningMatchDto } from './replacements.dto';
 
 const maxMatches = 100;

@@ -2,23 +2,18 @@
 // at least `policy.days` ago (the cutoff), and nothing depends on it. The leader starts a pass over all keys every five
 // minutes and whenever a policy is set, and proposes one command for each batch of consecutive due versions.
 // Progress is in the replicated state, so a new leader simply starts a new pass.
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { setImmediate } from 'node:timers/promises';
 import type { ConfigName } from '../../common/config-name';
 import { Deadline } from '../../common/deadline';
 import { configs, configTombstones } from '../../content/configs/tables/configs.table';
-import { removedRangesOf } from '../../content/configs/removed-versions.rules';
-import type { VersionRange } from '../../content/configs/removed-versions.rules';
+import { removedRangesOf, type VersionRange } from '../../content/configs/removed-versions.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
-import { LeaderTasks } from '../../storage/consensus/leader-tasks';
-import type { LeaderTask } from '../../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { encodeKey } from '../../storage/consensus/state/table-definition';
-import { lastPrunableVersion, pruneVersions } from './commands/prune-versions.command';
-import type { PruneVersions } from './commands/prune-versions.command';
-import { activeRequestsOf, dependenciesInState } from './retention.rules';
-import type { Dependency } from './retention.rules';
+import { lastPrunableVersion, pruneVersions, type PruneVersions } from './commands/prune-versions.command';
+import { activeRequestsOf, dependenciesInState, type Dependency } from './retention.rules';
 import { retentionPolicies } from './retention.table';
 import { searchDependencies } from './version-dependencies';
 import { firstGap, toRanges } from './version-ranges';

@@ -9,12 +9,12 @@ import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
 import {
   activeRequestsOf,
   dependenciesInState,
+  type Dependency,
   environmentIdsOf,
   expiryDependency,
   undoDependency,
   undoWindowOf,
 } from './retention.rules';
-import type { Dependency } from './retention.rules';
 
 /**
  * Selects the versions of a config that change requests need. In an environment, that is the `base_version`: the

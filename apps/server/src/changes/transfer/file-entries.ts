@@ -1,9 +1,15 @@
-import { isJsonObject, RawNumber, pointerOf, assertValidSyntax, shorten } from '@config-guardian/values';
-import type { JsonValue, ParseLimits } from '@config-guardian/values';
+import {
+  assertValidSyntax,
+  isJsonObject,
+  type JsonValue,
+  type ParseLimits,
+  pointerOf,
+  RawNumber,
+  shorten,
+} from '@config-guardian/values';
 import { parseReceived } from '../../common/json/received-json';
 import { ErrorList } from '../../common/problems/input-errors';
-import type { InputError } from '../../common/problems/rejected';
-import { Rejected, reject } from '../../common/problems/rejected';
+import { type InputError, reject, Rejected } from '../../common/problems/rejected';
 import { keyPattern } from '../../content/configs/config.rules';
 import { readLargeBody, largeBodyBytes } from '../../common/json/large-body-parser';
 import { maxVersion } from '../../content/schemas/expected-version';

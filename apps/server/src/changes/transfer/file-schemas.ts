@@ -1,7 +1,5 @@
-import { pointerOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
-import type { InputError } from '../../common/problems/rejected';
-import { reject } from '../../common/problems/rejected';
+import { type JsonValue, pointerOf } from '@config-guardian/values';
+import { type InputError, reject } from '../../common/problems/rejected';
 import { rowBytes } from '../../storage/consensus/state/row-size';
 import type { StateView } from '../../storage/consensus/state/state';
 import { schemas } from '../../content/schemas/schemas.table';

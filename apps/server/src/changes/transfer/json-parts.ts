@@ -1,8 +1,14 @@
-import { endOfString, startPosition, malformedAt, positionOf, assertValidSyntax } from '@config-guardian/values';
-import type { Expected, TextPosition } from '@config-guardian/values';
+import {
+  assertValidSyntax,
+  endOfString,
+  type Expected,
+  malformedAt,
+  positionOf,
+  startPosition,
+  type TextPosition,
+} from '@config-guardian/values';
 import { reject } from '../../common/problems/rejected';
-import type { FilePart } from './file-part';
-import { maxPartChars, sections } from './file-part';
+import { type FilePart, maxPartChars, sections } from './file-part';
 
 /** Characters of context kept around a syntax error to explain it. */
 const errorContextChars = 1_000;

@@ -1,16 +1,17 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { hash } from 'node:crypto';
 import type { RequestContext } from '../../common/http/request-context';
-import { canonicalText, pointerOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
-import type { InputError } from '../../common/problems/rejected';
-import { reject, Rejected } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { canonicalText, type JsonValue, pointerOf } from '@config-guardian/values';
+import { type InputError, reject, Rejected } from '../../common/problems/rejected';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { environmentOf } from '../../access/projects/environment.rules';
-import type { SchemaCandidate, SchemaCandidates } from '../../content/schemas/schema-bundle';
-import { candidatesOf, declaredUri } from '../../content/schemas/schema-bundle';
+import {
+  candidatesOf,
+  declaredUri,
+  type SchemaCandidate,
+  type SchemaCandidates,
+} from '../../content/schemas/schema-bundle';
 import { candidateOf, withContentPointer, SchemaChecks } from '../../content/schemas/schema-checks';
 import { schemaCreator } from '../../content/schemas/schemas.permissions';
 import { SchemasService } from '../../content/schemas/schemas.service';

@@ -8,8 +8,7 @@ import { parseProjectName } from '../../access/projects/environment.rules';
 import { requireProject } from '../../access/projects/project.rules';
 import { closureOf, requireSchema } from '../../content/schemas/schema.rules';
 import { hasTemplates } from '../../content/secret-values/secret.rules';
-import type { FileFormat, ProjectFile } from './project-file';
-import { jsonFile, yamlFile } from './project-file';
+import { type FileFormat, jsonFile, type ProjectFile, yamlFile } from './project-file';
 import type { NamedJson } from './yaml-jobs';
 
 const contentTypes: Readonly<Record<FileFormat, string>> = {

@@ -1,8 +1,7 @@
 import { TimeSlicer } from '../../common/time-slicer';
 import { indentedChunks } from '@config-guardian/values';
 import { isTooDeepToIndent } from './indentation';
-import { writeYamlEntries } from './yaml-jobs';
-import type { NamedJson } from './yaml-jobs';
+import { type NamedJson, writeYamlEntries } from './yaml-jobs';
 
 /** The contents of an export file, in order. */
 export interface ProjectFile {

@@ -1,8 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { SpooledConfig } from './spooled-configs';
-import { SpooledConfigs } from './spooled-configs';
+import { type SpooledConfig, SpooledConfigs } from './spooled-configs';
 
 describe('SpooledConfigs', () => {
   const directory = mkdtempSync(join(tmpdir(), 'spooled-'));

@@ -3,15 +3,12 @@ import { IsIn, IsOptional } from 'class-validator';
 import type { Warning } from '@config-guardian/values';
 import { ChangeIntentQuery } from '../../content/write-gate/change-intent.dto';
 import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
-import { LinkedConfigsProperty } from '../changesets/linked-configs.dto';
-import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
+import { type LinkedConfigDto, LinkedConfigsProperty } from '../changesets/linked-configs.dto';
 import { IsFlag } from '../../common/http/validation/is-flag';
 import { ReadQuery } from '../../common/http/read-query';
 import { IsStringUpTo } from '../../common/http/validation/bounds';
-import type { ConflictRule } from './import-plan';
-import { conflictRules } from './import-plan';
-import type { FileFormat } from './project-file';
-import { fileFormats } from './project-file';
+import { type ConflictRule, conflictRules } from './import-plan';
+import { type FileFormat, fileFormats } from './project-file';
 import { WarningsProperty, WarningsQuery } from '../../common/http/warnings.dto';
 
 export class ExportQuery extends ReadQuery {

@@ -1,8 +1,7 @@
 // Converts between YAML and JSON in a worker thread, for imports and exports. An import file arrives in pieces
 // ("mappings"). A piece may use an anchor of an earlier piece, so anchors are returned and passed to the next call.
 import { canonicalText, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
-import type { Anchor } from '@config-guardian/values/yaml';
-import { readYaml, YamlSyntaxError, yamlText } from '@config-guardian/values/yaml';
+import { type Anchor, readYaml, YamlSyntaxError, yamlText } from '@config-guardian/values/yaml';
 import { reject } from '../../common/problems/rejected';
 import { defineJobs } from '../../common/threads/jobs';
 import { JobLimitError } from '../../common/threads/worker-pool';

@@ -4,8 +4,7 @@
 import { canonicalText, isJsonObject, parseStored } from '@config-guardian/values';
 import { reject } from '../../common/problems/rejected';
 import { type FilePart, maxPartChars, sections } from './file-part';
-import { readYamlMappings } from './yaml-jobs';
-import type { RetainedAnchor } from './yaml-jobs';
+import { readYamlMappings, type RetainedAnchor } from './yaml-jobs';
 
 /** Limits the total size of anchored values, which are held in memory while the file is read. */
 const maxAnchorChars = 16 * 1024 ** 2;

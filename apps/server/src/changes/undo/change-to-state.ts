@@ -1,5 +1,4 @@
-import type { ConfigState } from '@config-guardian/values';
-import { JsonText, jsonText } from '@config-guardian/values';
+import { type ConfigState, JsonText, jsonText } from '@config-guardian/values';
 import { isDeepStrictEqual } from 'node:util';
 import type { ConfigName } from '../../common/config-name';
 import { baseVersionOf } from '../../content/configs/config-base.rules';

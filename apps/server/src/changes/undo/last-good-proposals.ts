@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { RequestContext } from '../../common/http/request-context';
 import { configs } from '../../content/configs/tables/configs.table';
-import { findChangedSecrets } from '../../content/secrets/changed-secrets';
-import type { ChangedSecretsLookup } from '../../content/secrets/changed-secrets';
+import { type ChangedSecretsLookup, findChangedSecrets } from '../../content/secrets/changed-secrets';
 import { keptValueOf } from '../../content/secret-values/secret.rules';
 import { secrets } from '../../content/secret-values/secrets.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -10,10 +9,8 @@ import { History } from '../../storage/consensus/history';
 import type { ChangeInput } from '../changesets/change-input';
 import { linkedConfigsField, omitIfCopy } from '../changesets/linked-configs';
 import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
-import { LastGoodValues } from './last-good-values';
-import type { LastGoodConfig, LastGoodVersion } from './last-good-values';
-import { ProposedChanges } from './proposed-changes';
-import type { Proposal } from './proposed-changes';
+import { type LastGoodConfig, LastGoodValues, type LastGoodVersion } from './last-good-values';
+import { type Proposal, ProposedChanges } from './proposed-changes';
 import type { ChangedSecretDto, RestorationDto, RestoreDto } from './restorations.dto';
 
 /** Previews the restore of the last good values of a project's worse apps. */

@@ -1,7 +1,5 @@
-import { Injectable } from '@nestjs/common';
-import { formatCount, createWarning } from '@config-guardian/values';
-import type { OnModuleInit } from '@nestjs/common';
-import type { Warning } from '@config-guardian/values';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { createWarning, formatCount, type Warning } from '@config-guardian/values';
 import type { RequestContext } from '../../common/http/request-context';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -14,10 +12,9 @@ import type { PartlyUndoneDto } from '../changesets/changesets.dto';
 import type { DryRunItem } from '../changesets/dry-run-item';
 import { UndoPlans } from './undo-plans';
 import { Rejected } from '../../common/problems/rejected';
-import { isSameConfig } from '../../common/config-name';
+import { type ConfigName, isSameConfig } from '../../common/config-name';
 import { WriteWarnings } from '../../content/write-gate/write-warnings';
 import type { CheckedWrite } from '../../content/write-gate/warning-source';
-import type { ConfigName } from '../../common/config-name';
 import { usesUndoWindow } from '../changesets/warnings/undo-window';
 
 /** Selects the approved changeset that created a config version. */

@@ -2,8 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsBoolean, IsString, Matches, ValidateIf } from 'class-validator';
 import { IsTimestamp } from '../../storage/audit/is-timestamp';
 import { ProposedChangesDto } from './proposed-changes.dto';
-import { LinkedConfigsProperty } from '../changesets/linked-configs.dto';
-import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
+import { type LinkedConfigDto, LinkedConfigsProperty } from '../changesets/linked-configs.dto';
 import { keyPattern } from '../../content/configs/config.rules';
 import { IsIntBetween } from '../../common/http/validation/bounds';
 

@@ -4,8 +4,7 @@ import { changeToState, currentStateOf, isSameState } from './change-to-state';
 import { lastVersionOf } from '../changesets/changeset.rules';
 import { linkedConfigsField, omitIfCopy } from '../changesets/linked-configs';
 import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
-import { ProposedChanges } from './proposed-changes';
-import type { Proposal } from './proposed-changes';
+import { type Proposal, ProposedChanges } from './proposed-changes';
 import { inBatches } from '../../common/batches';
 import type { RequestContext } from '../../common/http/request-context';
 import { listNames } from '../../common/problems/list-names';
@@ -16,10 +15,15 @@ import { ConfigVersions } from '../../content/configs/history/config-versions';
 import { findCopy, isCopy } from '../../content/configs/copies/copy.rules';
 import { configs, configTombstones, removedVersions } from '../../content/configs/tables/configs.table';
 import { HistoricalConfigs } from '../../content/configs/point-in-time/historical-configs';
-import { take, listKeysAt, classifyKeyAt, joinByKey } from '../../content/configs/point-in-time/historical-keys';
-import type { HistoricalKey, ProjectAtTime } from '../../content/configs/point-in-time/historical-keys';
-import { PointInTimeResolver } from '../../content/configs/point-in-time/point-in-time';
-import type { PointInTime } from '../../content/configs/point-in-time/point-in-time';
+import {
+  classifyKeyAt,
+  type HistoricalKey,
+  joinByKey,
+  listKeysAt,
+  type ProjectAtTime,
+  take,
+} from '../../content/configs/point-in-time/historical-keys';
+import { type PointInTime, PointInTimeResolver } from '../../content/configs/point-in-time/point-in-time';
 import { includesVersion, removedRangesOf, requireNotRemoved } from '../../content/configs/removed-versions.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';

@@ -6,12 +6,10 @@
 // An item's `planned` fields, which clients cannot set, tell the write gate that the config has no later write
 // (`isExactUndo`), which temporary change stops owning values (`releases`), and which own values again (`restores`).
 // The "base version" of an environment's config is the version of the base project that was last promoted to it.
-import type { BaseContents, ConfigState, LeftAlone } from '@config-guardian/values';
 import { Injectable } from '@nestjs/common';
-import { jsonText } from '@config-guardian/values';
+import { type BaseContents, type ConfigState, jsonText, type LeftAlone } from '@config-guardian/values';
 import { changeRequests, temporaryChanges, temporaryValues } from '../../content/pending-changes/change-request.table';
-import { TakeoverEntity } from '../../content/pending-changes/temporary-values.entity';
-import type { TemporaryValuesEntity } from '../../content/pending-changes/temporary-values.entity';
+import { TakeoverEntity, type TemporaryValuesEntity } from '../../content/pending-changes/temporary-values.entity';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';
@@ -24,10 +22,8 @@ import { environmentOf } from '../../access/projects/environment.rules';
 import { projects } from '../../access/projects/projects.table';
 import type { ChangeInput } from '../changesets/change-input';
 import { contentJobs } from '../changesets/content-jobs';
-import { changeToState, currentStateOf, isSameChange, isSameState } from './change-to-state';
-import type { VersionedConfigState } from './change-to-state';
-import { ChangesetHistory } from '../changesets/changeset-history';
-import type { ItemWithRevisions } from '../changesets/changeset-history';
+import { changeToState, currentStateOf, isSameChange, isSameState, type VersionedConfigState } from './change-to-state';
+import { ChangesetHistory, type ItemWithRevisions } from '../changesets/changeset-history';
 import type { UndoneChange } from '../changesets/changeset-payload';
 import { isUnchangedSince } from '../changesets/changeset.rules';
 import { tryEach } from '../changesets/item-errors';

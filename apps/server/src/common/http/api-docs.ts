@@ -1,5 +1,4 @@
-import { applyDecorators, HttpCode } from '@nestjs/common';
-import type { Type } from '@nestjs/common';
+import { applyDecorators, HttpCode, type Type } from '@nestjs/common';
 import { ApiBody, ApiConsumes, ApiHeader, ApiProperty, ApiQuery, ApiResponse } from '@nestjs/swagger';
 import type { ProblemCode } from '../problems/problems';
 import { describeProblems, Problems } from './problem-docs';

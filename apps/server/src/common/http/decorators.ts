@@ -1,5 +1,4 @@
-import { createParamDecorator, SetMetadata } from '@nestjs/common';
-import type { ExecutionContext } from '@nestjs/common';
+import { createParamDecorator, type ExecutionContext, SetMetadata } from '@nestjs/common';
 import type { ContextRequest, RequestContext } from './request-context';
 
 /** Injects the request context: the caller, the deadline and the IDs. */

@@ -1,7 +1,6 @@
 import { Rejected } from '../problems/rejected';
 import { matchEtag } from './etag';
-import type { Conditions } from './precondition';
-import { failsIfNoneMatch } from './precondition';
+import { type Conditions, failsIfNoneMatch } from './precondition';
 
 /**
  * Adds the current ETag and a reason to the rejection for a failed If-Match or If-None-Match, because some resources

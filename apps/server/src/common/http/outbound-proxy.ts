@@ -1,9 +1,7 @@
-import type { IncomingMessage } from 'node:http';
-import { Agent as HttpAgent } from 'node:http';
+import { Agent as HttpAgent, type IncomingMessage } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import { buffer } from 'node:stream/consumers';
-import type { Agents } from '../../../../../libs/client/src/http/outgoing-request';
-import { beginRequest } from '../../../../../libs/client/src/http/outgoing-request';
+import { type Agents, beginRequest } from '../../../../../libs/client/src/http/outgoing-request';
 import { findProxy } from '../../../../../libs/client/src/options/proxies';
 import { release } from '../release';
 import type { ProxySettings } from '../settings/proxy-settings';

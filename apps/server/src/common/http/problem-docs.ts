@@ -1,8 +1,7 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiExtraModels, ApiProperty, ApiResponse, getSchemaPath } from '@nestjs/swagger';
 import type { Warning } from '@config-guardian/values';
-import { problems } from '../problems/problems';
-import type { ProblemCode } from '../problems/problems';
+import { type ProblemCode, problems } from '../problems/problems';
 import { WarningsProperty } from './warnings.dto';
 
 export class InputErrorDto {

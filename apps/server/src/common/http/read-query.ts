@@ -2,8 +2,7 @@ import { ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, IsOptional, Matches } from 'class-validator';
 import type { Request } from 'express';
 import { durationPattern, parseDuration } from '@config-guardian/values';
-import type { InputError } from '../problems/rejected';
-import { reject } from '../problems/rejected';
+import { type InputError, reject } from '../problems/rejected';
 import type { ReadConsistency } from './request-context';
 
 /** Matches any log index, even after many restores: a safe integer has at most 16 digits. */

@@ -1,5 +1,4 @@
-import { capWarnings } from '@config-guardian/values';
-import type { Warning, WarningCode } from '@config-guardian/values';
+import { capWarnings, type Warning, type WarningCode } from '@config-guardian/values';
 import { reject } from '../problems/rejected';
 import type { WarningsQuery } from './warnings.dto';
 

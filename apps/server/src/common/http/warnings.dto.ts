@@ -1,8 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Transform } from 'class-transformer';
 import { IsIn, IsOptional } from 'class-validator';
-import { maxWarningsPerCode, warningLevels } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { maxWarningsPerCode, type Warning, warningLevels } from '@config-guardian/values';
 import { IsFlag } from './validation/is-flag';
 
 const codes = Object.keys(warningLevels);

@@ -1,5 +1,11 @@
-import { isJsonArray, isJsonObject, jsonText } from '@config-guardian/values';
-import type { JsonObject, JsonValue, ParseLimits } from '@config-guardian/values';
+import {
+  isJsonArray,
+  isJsonObject,
+  type JsonObject,
+  jsonText,
+  type JsonValue,
+  type ParseLimits,
+} from '@config-guardian/values';
 import { Rejected } from '../problems/rejected';
 
 /**

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import { JsonText, jsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { JsonText, jsonText, type JsonValue } from '@config-guardian/values';
 import { Rejected } from '../problems/rejected';
 import { stopJobThreads } from '../threads/jobs';
 import { splitBody } from './body-parts';

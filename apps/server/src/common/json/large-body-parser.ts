@@ -3,8 +3,7 @@ import { Rejected, reject } from '../problems/rejected';
 import { defineJobs } from '../threads/jobs';
 import { JobLimitError } from '../threads/worker-pool';
 import { TimeSlicer } from '../time-slicer';
-import { splitBody } from './body-parts';
-import type { BodyParts, ListPart, ReadBodyRequest } from './body-parts';
+import { type BodyParts, type ListPart, type ReadBodyRequest, splitBody } from './body-parts';
 import { readBody } from './read-body';
 
 /** Parsing a body of this size can take tens of milliseconds. Larger bodies are parsed on a worker thread. */

@@ -1,5 +1,10 @@
-import type { JsonValue, ParseLimits } from '@config-guardian/values';
-import { MalformedJson, parseJson, UnrepresentableJson } from '@config-guardian/values';
+import {
+  type JsonValue,
+  MalformedJson,
+  parseJson,
+  type ParseLimits,
+  UnrepresentableJson,
+} from '@config-guardian/values';
 import { describeErrors, reject } from '../problems/rejected';
 
 /** `parseJson` for client input. Throws `malformed-json` or `value-not-representable`. */

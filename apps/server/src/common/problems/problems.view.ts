@@ -1,5 +1,4 @@
-import type { ProblemCode } from './problems';
-import { problemCodes, problems } from './problems';
+import { type ProblemCode, problemCodes, problems } from './problems';
 
 export interface ProblemType {
   /** The URI reference of the problem's page, used as `type` in problem documents. */

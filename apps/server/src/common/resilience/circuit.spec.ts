@@ -1,5 +1,4 @@
-import type { CircuitOptions } from './circuit';
-import { Circuit } from './circuit';
+import { Circuit, type CircuitOptions } from './circuit';
 
 const defaults: CircuitOptions = {
   to: 'a service',

@@ -1,4 +1,3 @@
-import type { IPolicy } from 'cockatiel';
 import { setMaxListeners } from 'node:events';
 import {
   bulkhead,
@@ -8,6 +7,7 @@ import {
   ExponentialBackoff,
   handleAll,
   handleWhen,
+  type IPolicy,
   isBrokenCircuitError,
   isBulkheadRejectedError,
   retry,

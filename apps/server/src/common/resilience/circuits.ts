@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { CircuitOptions } from './circuit';
-import { Circuit } from './circuit';
+import { Circuit, type CircuitOptions } from './circuit';
 
 /** The registry of the node's circuits, for metrics and logs. */
 @Injectable()

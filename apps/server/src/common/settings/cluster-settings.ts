@@ -1,5 +1,4 @@
-import { InvalidSettingError, optional, required, integer, duration } from './setting';
-import type { ValuesOf } from './setting';
+import { duration, integer, InvalidSettingError, optional, required, type ValuesOf } from './setting';
 import { requireUsableKeyPair } from './tls-settings';
 import { pem } from './pem';
 

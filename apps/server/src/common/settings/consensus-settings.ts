@@ -1,9 +1,7 @@
 import { hostname } from 'node:os';
-import { nodeIdPattern } from './cluster-settings';
-import type { ClusterSettings } from './cluster-settings';
+import { type ClusterSettings, nodeIdPattern } from './cluster-settings';
 import type { LoginSettings } from './login-settings';
-import { required, InvalidSettingError } from './setting';
-import type { ValuesOf } from './setting';
+import { InvalidSettingError, required, type ValuesOf } from './setting';
 
 const engines = ['raft', 'database'] as const;
 export type ConsensusEngine = (typeof engines)[number];

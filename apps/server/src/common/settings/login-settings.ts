@@ -1,5 +1,4 @@
-import { duration, optional, required, text } from './setting';
-import type { ValuesOf } from './setting';
+import { duration, optional, required, text, type ValuesOf } from './setting';
 
 /** A secret and its key ID (`kid`). */
 export interface NamedSecret {

@@ -1,6 +1,5 @@
 import { parseProxy } from '../../../../../libs/client/src/options/proxies';
-import { optional } from './setting';
-import type { ValuesOf } from './setting';
+import { optional, type ValuesOf } from './setting';
 
 function parseProxyUrl(value: string): string | undefined {
   const url = parseProxy(value);

@@ -1,8 +1,7 @@
 import { createSecureContext } from 'node:tls';
 import { parsePem } from './pem';
 import { isCompleteChain } from '../tls/key-pair';
-import { InvalidSettingError, optional, required, trueOrFalse } from './setting';
-import type { ValuesOf } from './setting';
+import { InvalidSettingError, optional, required, trueOrFalse, type ValuesOf } from './setting';
 
 function parseRedisUrl(value: string): string | undefined {
   if (!/^rediss?:\/\//.test(value) || !URL.canParse(value)) return undefined;

@@ -1,7 +1,5 @@
-import type { DynamicModule } from '@nestjs/common';
-import { Global, Module } from '@nestjs/common';
-import { SETTINGS } from './settings';
-import type { Settings } from './settings';
+import { type DynamicModule, Global, Module } from '@nestjs/common';
+import { SETTINGS, type Settings } from './settings';
 import { Certificates } from '../tls/certificates';
 
 @Global()

@@ -6,17 +6,18 @@ import { prometheusSettings } from './prometheus-settings';
 import { proxySettings } from './proxy-settings';
 import { redisSettings, validateRedisSettings } from './redis-settings';
 import {
-  readSetting,
-  InvalidSettingError,
   duration,
+  integer,
+  InvalidSettingError,
   optional,
+  readSetting,
   required,
+  type Setting,
   size,
   text,
-  integer,
   trueOrFalse,
+  type ValuesOf,
 } from './setting';
-import type { Setting, ValuesOf } from './setting';
 import { ssoSettings, validateSsoSettings } from './sso-settings';
 import { telemetrySettings } from './telemetry-settings';
 import { validateHttpsSettings, tlsSettings } from './tls-settings';

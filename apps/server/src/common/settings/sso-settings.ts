@@ -1,6 +1,5 @@
 import { namedSecretsFormat, parseNamedSecrets } from './login-settings';
-import { optional, required, text, InvalidSettingError } from './setting';
-import type { ValuesOf } from './setting';
+import { InvalidSettingError, optional, required, text, type ValuesOf } from './setting';
 
 const passwordLogins = ['everybody', 'administrators'] as const;
 export type PasswordLogin = (typeof passwordLogins)[number];

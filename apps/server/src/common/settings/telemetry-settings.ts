@@ -1,6 +1,5 @@
 import { validateHeaderValue } from 'node:http';
-import type { Setting } from './setting';
-import { duration, optional, required, text } from './setting';
+import { duration, optional, required, type Setting, text } from './setting';
 
 const samplers = [
   'always_on',

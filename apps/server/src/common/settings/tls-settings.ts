@@ -1,9 +1,6 @@
-import { InvalidSettingError, optional, required, trueOrFalse } from './setting';
-import type { ValuesOf } from './setting';
-import type { KeyPair } from '../tls/key-pair';
-import { findKeyPairProblem } from '../tls/key-pair';
-import type { Pem } from './pem';
-import { pem } from './pem';
+import { InvalidSettingError, optional, required, trueOrFalse, type ValuesOf } from './setting';
+import { findKeyPairProblem, type KeyPair } from '../tls/key-pair';
+import { type Pem, pem } from './pem';
 import { parseTrustProxy } from './trust-proxy';
 
 /** Settings for HTTPS, client certificates and trusted proxies. */

@@ -1,10 +1,8 @@
 import { checkCertificateDates } from '@config-guardian/raft-node';
-import { Inject, Injectable } from '@nestjs/common';
-import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { ownRaftAddress } from '../settings/cluster-settings';
-import { SETTINGS } from '../settings/settings';
-import type { Settings } from '../settings/settings';
+import { SETTINGS, type Settings } from '../settings/settings';
 import { InvalidSettingError } from '../settings/setting';
 import { findServerUsageProblem } from './key-pair';
 import { apiUse, peerUse } from './key-pair-uses';

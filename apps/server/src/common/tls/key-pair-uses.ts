@@ -1,6 +1,5 @@
 import { findTlsProblem } from '@config-guardian/raft-node';
-import { expiryOf, findServerUsageProblem } from './key-pair';
-import type { KeyPair } from './key-pair';
+import { expiryOf, findServerUsageProblem, type KeyPair } from './key-pair';
 import type { KeyPairUse } from './reloading-key-pair';
 import { trustExpiryOf } from './trust-expiry';
 

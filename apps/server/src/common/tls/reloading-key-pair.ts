@@ -1,10 +1,8 @@
-import { watch } from 'node:fs';
-import type { FSWatcher } from 'node:fs';
+import { type FSWatcher, watch } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { KeyPair } from './key-pair';
-import { findKeyPairProblem, findValidityProblem } from './key-pair';
+import { findKeyPairProblem, findValidityProblem, type KeyPair } from './key-pair';
 import type { Pem } from '../settings/pem';
 
 export type PemSources = { readonly [Part in keyof KeyPair]: Pem };

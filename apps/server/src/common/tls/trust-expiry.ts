@@ -1,6 +1,5 @@
 import type { X509Certificate } from 'node:crypto';
-import type { KeyPair } from './key-pair';
-import { parseCertificates } from './key-pair';
+import { type KeyPair, parseCertificates } from './key-pair';
 
 const expiryOf = ({ validToDate }: X509Certificate): number => validToDate.getTime();
 

@@ -1,6 +1,5 @@
 import type { WritableState } from '../../storage/consensus/state/transaction';
-import { configsChanged } from './config.events';
-import type { ConfigEvent } from './config.events';
+import { type ConfigEvent, configsChanged } from './config.events';
 
 /**
  * Runs a command's config writes, and emits their events as one `configsChanged` per project. That includes the

@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { ConfigName } from '../../common/config-name';
 import type { RequestContext } from '../../common/http/request-context';
-import { JsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { JsonText, type JsonValue } from '@config-guardian/values';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -12,17 +11,13 @@ import { schemaName } from '../schemas/named-schema';
 import { SchemaChecks } from '../schemas/schema-checks';
 import { SecretValidation, withRedactedErrors } from '../secret-values/secret-validation';
 import { secretNamesOf } from '../secret-values/secret.rules';
-import type { TruncatedResult } from '../schemas/truncate-result';
-import { truncateResult } from '../schemas/truncate-result';
+import { type TruncatedResult, truncateResult } from '../schemas/truncate-result';
 import { ConfigHistory } from './history/config-history';
-import { contentsAfterExpiries } from './expiring-contents';
-import type { PlannedWrite } from './expiring-contents';
+import { contentsAfterExpiries, type PlannedWrite } from './expiring-contents';
 import { keepsPlainReferences } from './plain-references';
 import { enforceReferenceLimits } from './secret-reference-limits';
-import { decideTemplates } from './template-activation';
-import type { TemplatesField } from './template-activation';
-import type { ValidatedContent } from './config.rules';
-import { requireConfig } from './config.rules';
+import { decideTemplates, type TemplatesField } from './template-activation';
+import { requireConfig, type ValidatedContent } from './config.rules';
 import { findCopy, requireNotCopy } from './copies/copy.rules';
 
 /**

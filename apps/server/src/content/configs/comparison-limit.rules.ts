@@ -1,8 +1,15 @@
 // A write compares its config with each of the config's temporary changes, inside `apply` and so on every node's main
 // thread. This file estimates that work before the write is proposed. The unit is one short list entry, and the weights
 // follow CPU time, which `npm run bench -- stalls` checks.
-import { applyInverse, isJsonArray, leavesOf, tokensOf, valueAt } from '@config-guardian/values';
-import type { Inverse, JsonValue } from '@config-guardian/values';
+import {
+  applyInverse,
+  type Inverse,
+  isJsonArray,
+  type JsonValue,
+  leavesOf,
+  tokensOf,
+  valueAt,
+} from '@config-guardian/values';
 import type { ConfigName } from '../../common/config-name';
 import { reject } from '../../common/problems/rejected';
 import type { StateView } from '../../storage/consensus/state/state';

@@ -11,8 +11,7 @@ import type { SchemaVersionRef } from '../schemas/schema.rules';
 import { createConfig } from './commands/create-config.command';
 import { deleteConfig } from './commands/delete-config.command';
 import { rollbackConfig } from './commands/rollback-config.command';
-import type { UpdateConfig } from './commands/update-config.command';
-import { updateConfig } from './commands/update-config.command';
+import { type UpdateConfig, updateConfig } from './commands/update-config.command';
 import { updateSchema } from './commands/update-schema.command';
 import { configRevisions, configs, configTombstones } from './tables/configs.table';
 

@@ -2,8 +2,7 @@ import { IntersectionType } from '@nestjs/swagger';
 import { WarningsQuery } from '../../common/http/warnings.dto';
 import type { IntentInput } from '../write-gate/change-intent';
 import { ChangeIntentDto, ChangeIntentQuery } from '../write-gate/change-intent.dto';
-import type { DeletionOptions } from '../schemas/expected-version';
-import { DeletionBody, DeletionQuery } from '../schemas/expected-version';
+import { DeletionBody, type DeletionOptions, DeletionQuery } from '../schemas/expected-version';
 
 export type ConfigDeletionOptions = DeletionOptions & IntentInput;
 

@@ -1,24 +1,19 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { inversesOf } from '../write-gate/temporary-values.rules';
 import type { Deadline } from '../../common/deadline';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
-import type { Page } from '../../common/http/pagination/page';
-import { decodeCursor, encodeCursor, toPage, rejectCursor } from '../../common/http/pagination/page';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
+import { decodeCursor, encodeCursor, type Page, rejectCursor, toPage } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { TimeSlicer } from '../../common/time-slicer';
 import { JsonText, jsonText } from '@config-guardian/values';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { ConfigEntity } from './tables/config.entity';
 import { configSummary, keyPattern } from './config.rules';
-import type { ConfigView } from './config-view';
-import { toConfigView } from './config-view';
+import { type ConfigView, toConfigView } from './config-view';
 import type { ListConfigsQuery } from './configs.dto';
 import { configs } from './tables/configs.table';
-import type { KeyRange } from './search/config-search';
-import { ConfigSearch, toListOptions } from './search/config-search';
-import { listJobs } from './permanent-content';
-import type { TemporaryContent } from './permanent-content';
+import { ConfigSearch, type KeyRange, toListOptions } from './search/config-search';
+import { listJobs, type TemporaryContent } from './permanent-content';
 
 type ConfigItem = ConfigView & {
   readonly content?: JsonText;

@@ -4,8 +4,7 @@ import { actorName } from '../../access/roles/actor-name.rules';
 import { schemaName } from '../schemas/named-schema';
 import type { ConfigSummary } from './config.rules';
 import type { ConfigSourceDto } from './copies/config-source.dto';
-import { sourceFieldOf } from './copies/copy.rules';
-import type { SourceColumns } from './copies/copy.rules';
+import { type SourceColumns, sourceFieldOf } from './copies/copy.rules';
 
 /** Display names that are looked up at read time. Renaming a schema or user changes them, but not the config's ETag. */
 export interface ConfigNames {

@@ -1,5 +1,4 @@
-import { defineEvent } from '../../storage/consensus/domain-event';
-import type { Published } from '../../storage/consensus/domain-event';
+import { defineEvent, type Published } from '../../storage/consensus/domain-event';
 import type { DomainEvents } from '../../storage/consensus/domain-events';
 import type { ConfigEntity } from './tables/config.entity';
 

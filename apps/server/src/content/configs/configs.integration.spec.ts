@@ -1,6 +1,5 @@
 import { PostgresQueryRunner } from 'typeorm/driver/postgres/PostgresQueryRunner';
-import { aWorld } from '../../../../../test/support/node/world';
-import type { TestProject, TestSchema, World } from '../../../../../test/support/node/world';
+import { aWorld, type TestProject, type TestSchema, type World } from '../../../../../test/support/node/world';
 
 let world: World;
 let project: TestProject;

@@ -8,8 +8,7 @@ import {
 import { deletions } from '../../storage/consensus/deletions/deletions.table';
 import { createEnvironment } from '../../changes/environments/commands/create-environment.command';
 import { removeSchema } from '../schemas/commands/remove-schema.command';
-import type { RestoreSchema } from '../schemas/commands/restore-schema.command';
-import { restoreSchema } from '../schemas/commands/restore-schema.command';
+import { type RestoreSchema, restoreSchema } from '../schemas/commands/restore-schema.command';
 import { closureOf, versionOf } from '../schemas/schema.rules';
 import { schemaReferences, schemas } from '../schemas/schemas.table';
 import { deleteSchema } from './commands/delete-schema.command';

@@ -1,12 +1,13 @@
 import {
   canonicalText,
-  isJsonObject,
   getOwnField,
+  isJsonObject,
+  type JsonObject,
+  type JsonValue,
+  metadataKeywords,
   parseStored,
   setOwnField,
-  metadataKeywords,
 } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
 
 /** JSON Schema keywords that either ignore field values or constrain each field independently. */
 const safeKeywords: ReadonlySet<string> = new Set([

@@ -10,8 +10,7 @@ import {
 import { inExpiryOrder } from '../write-gate/temporary-values.rules';
 import type { OwnershipFields } from '../write-gate/value-ownership.rules';
 import type { StateView } from '../../storage/consensus/state/state';
-import { baseVersionOf } from './config-base.rules';
-import type { BaseVersionField } from './config-base.rules';
+import { type BaseVersionField, baseVersionOf } from './config-base.rules';
 import { configs } from './tables/configs.table';
 
 export interface PlannedWrite extends BaseVersionField {

@@ -1,5 +1,4 @@
-import { applyInverse, jsonText, moveLines, parseStored } from '@config-guardian/values';
-import type { Inverse, MaybeJson } from '@config-guardian/values';
+import { applyInverse, type Inverse, jsonText, type MaybeJson, moveLines, parseStored } from '@config-guardian/values';
 import { defineJobs } from '../../common/threads/jobs';
 
 export interface TemporaryContent {

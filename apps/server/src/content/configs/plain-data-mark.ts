@@ -1,5 +1,4 @@
-import { hasTemplates } from '../secret-values/secret.rules';
-import type { SecretVersionsField } from '../secret-values/secret.rules';
+import { hasTemplates, type SecretVersionsField } from '../secret-values/secret.rules';
 
 /** Revisions record their templates in `hasTemplates`, and current configs in `secrets`. */
 interface DiffSide extends SecretVersionsField {

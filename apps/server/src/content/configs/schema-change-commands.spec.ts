@@ -9,8 +9,7 @@ import type { MachineWithLog } from '../../../../../test/support/storage/state-m
 import { schemas, schemaVersions } from '../schemas/schemas.table';
 import { deleteConfig } from './commands/delete-config.command';
 import { deleteSchema } from './commands/delete-schema.command';
-import type { UpdateSchema } from './commands/update-schema.command';
-import { updateSchema } from './commands/update-schema.command';
+import { type UpdateSchema, updateSchema } from './commands/update-schema.command';
 
 /** `top` references `middle` and `side`, and `middle` references `base`. Config `app` uses `top`. */
 function aMachineWithSchemas(): MachineWithLog {

@@ -5,11 +5,9 @@ import type { ConfigName } from '../../common/config-name';
 import { reject } from '../../common/problems/rejected';
 import type { StateView } from '../../storage/consensus/state/state';
 import { environmentOf } from '../../access/projects/environment.rules';
-import { hasTemplates } from '../secret-values/secret.rules';
-import type { SecretVersionsField } from '../secret-values/secret.rules';
+import { hasTemplates, type SecretVersionsField } from '../secret-values/secret.rules';
 import { hasConstructs, templatesIn } from '../secret-values/templates';
-import { baseVersionOf } from './config-base.rules';
-import type { BaseVersionField } from './config-base.rules';
+import { type BaseVersionField, baseVersionOf } from './config-base.rules';
 import type { ConfigHistory } from './history/config-history';
 import { configs, configTombstones } from './tables/configs.table';
 

@@ -10,8 +10,7 @@ import {
   validator,
 } from '../../../../../test/support/content/schema-services';
 import { Deadline } from '../../common/deadline';
-import { canonicalText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { canonicalText, type JsonValue } from '@config-guardian/values';
 import { schemas } from '../schemas/schemas.table';
 import { WorkerPool } from '../../common/threads/worker-pool';
 import { deleteConfig } from './commands/delete-config.command';

@@ -1,6 +1,5 @@
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
-import { contentRemoved, safeInteger } from '../../storage/database/columns';
-import type { RemovalReason } from '../../storage/database/columns';
+import { contentRemoved, type RemovalReason, safeInteger } from '../../storage/database/columns';
 
 @Entity({ name: 'request_items', comment: 'The config changes that change requests propose; append-only.' })
 @Index('request_items_unpruned', { synchronize: false })

@@ -1,6 +1,5 @@
 import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
-import { deferredKey, contentRemoved, safeInteger } from '../../storage/database/columns';
-import type { RemovalReason } from '../../storage/database/columns';
+import { contentRemoved, deferredKey, type RemovalReason, safeInteger } from '../../storage/database/columns';
 import { ProjectEntity } from '../../access/projects/project.entity';
 import { ChangeRequestEntity } from './change-request.entity';
 

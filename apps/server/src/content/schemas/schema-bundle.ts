@@ -1,9 +1,7 @@
-import { isJsonObject, getOwnField } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { getOwnField, isJsonObject, type JsonValue } from '@config-guardian/values';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { SchemaEntity } from './schema.entity';
-import type { SchemaVersionRef } from './schema.rules';
-import { referencesOf, requireSchema } from './schema.rules';
+import { referencesOf, requireSchema, type SchemaVersionRef } from './schema.rules';
 import { schemas } from './schemas.table';
 import { defaultDialect, dialectByUri } from './validation/dialect';
 import { anonymousUri, resolveUri } from './validation/schema-uri';

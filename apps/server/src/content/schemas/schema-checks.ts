@@ -1,21 +1,16 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { createHash } from 'node:crypto';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
-import { canonicalText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
+import { canonicalText, type JsonValue } from '@config-guardian/values';
 import { Rejected, reject } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { maxErrors } from '../../common/problems/input-errors';
 import { SchemaHolds } from './schema-holds';
-import type { SchemaCandidate, SchemaCandidates } from './schema-bundle';
-import { bundleOf, candidatesOf, SchemaCatalogue } from './schema-bundle';
+import { bundleOf, candidatesOf, type SchemaCandidate, type SchemaCandidates, SchemaCatalogue } from './schema-bundle';
 import type { SchemaEntity } from './schema.entity';
-import type { SchemaVersionRef } from './schema.rules';
-import { closureOf, requireFreeUri, requireUnreferenced, versionOf } from './schema.rules';
+import { closureOf, requireFreeUri, requireUnreferenced, type SchemaVersionRef, versionOf } from './schema.rules';
 import { metaSchemaText } from './validation/meta-schemas';
-import type { InspectOptions } from './validation/schema-validator';
-import { SchemaValidator } from './validation/schema-validator';
+import { type InspectOptions, SchemaValidator } from './validation/schema-validator';
 import type {
   SchemaInspection,
   SchemaSource,

@@ -1,14 +1,12 @@
 import { aConfigMachine, noPrecondition, root } from '../../../../../test/support/content/config-machine';
 import { newestClusterVersion } from '../../common/release';
 import { deleteSchema } from '../configs/commands/delete-schema.command';
-import type { UpdateSchema } from '../configs/commands/update-schema.command';
-import { updateSchema } from '../configs/commands/update-schema.command';
+import { type UpdateSchema, updateSchema } from '../configs/commands/update-schema.command';
 import { createEnvironment } from '../../changes/environments/commands/create-environment.command';
 import { deleteProject } from '../../access/projects/commands/delete-project.command';
 import { restoreProject } from '../../access/projects/commands/restore-project.command';
 import { grantRole } from '../../access/roles/commands/grant-role.command';
-import type { CreateSchema } from './commands/create-schema.command';
-import { createSchema } from './commands/create-schema.command';
+import { type CreateSchema, createSchema } from './commands/create-schema.command';
 import { restoreSchema } from './commands/restore-schema.command';
 import { ownerOf } from './schema-owner.rules';
 import { schemas } from './schemas.table';

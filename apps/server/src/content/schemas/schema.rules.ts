@@ -1,8 +1,7 @@
 import { etagOf } from '../../common/http/etag';
 import { listNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
-import type { OptionalNote } from '../../storage/consensus/command-note';
-import { noteOf } from '../../storage/consensus/command-note';
+import { noteOf, type OptionalNote } from '../../storage/consensus/command-note';
 import { nameWhileDeleted } from '../../storage/consensus/deletions/deletion.rules';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import type { StateView } from '../../storage/consensus/state/state';

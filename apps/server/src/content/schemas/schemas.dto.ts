@@ -8,8 +8,7 @@ import { NoteProperty } from '../../common/http/note';
 import { InputErrorDto } from '../../common/http/problem-docs';
 import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
 import { AnyJson, AnyJsonInput } from './any-json';
-import { drafts } from './validation/validation.types';
-import type { Draft } from './validation/validation.types';
+import { type Draft, drafts } from './validation/validation.types';
 
 export const exampleSchemaId = '7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33';
 export const exampleContent = { host: 'db.internal', port: 5432 };

@@ -1,5 +1,4 @@
-import { Module } from '@nestjs/common';
-import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
+import { Module, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import { SchemaHolds } from './schema-holds';
 import { SchemaChecks } from './schema-checks';
 import { SchemasController } from './schemas.controller';

@@ -1,5 +1,9 @@
-import type { ReferenceDefinition } from '../../storage/consensus/state/table-definition';
-import { defineHistory, defineTable, stamps } from '../../storage/consensus/state/table-definition';
+import {
+  defineHistory,
+  defineTable,
+  type ReferenceDefinition,
+  stamps,
+} from '../../storage/consensus/state/table-definition';
 import { SchemaReferenceEntity } from './schema-reference.entity';
 import { SchemaVersionEntity } from './schema-version.entity';
 import { SchemaEntity } from './schema.entity';

@@ -1,11 +1,14 @@
-import type { ObjectLiteral, Repository } from 'typeorm';
-import { Between, LessThan } from 'typeorm';
-import type { FindOptionsSelect, FindOptionsWhere } from 'typeorm';
-import type { Page } from '../../common/http/pagination/page';
-import { decodeCursor, encodeCursor, PageQuery, rejectCursor } from '../../common/http/pagination/page';
+import {
+  Between,
+  type FindOptionsSelect,
+  type FindOptionsWhere,
+  LessThan,
+  type ObjectLiteral,
+  type Repository,
+} from 'typeorm';
+import { decodeCursor, encodeCursor, type Page, PageQuery, rejectCursor } from '../../common/http/pagination/page';
 import { JsonText } from '@config-guardian/values';
-import type { BooleanString } from '../../common/http/validation/boolean-string';
-import { BooleanStringProperty } from '../../common/http/validation/boolean-string';
+import { type BooleanString, BooleanStringProperty } from '../../common/http/validation/boolean-string';
 import { maxVersion } from './expected-version';
 
 export class VersionsQuery extends PageQuery {

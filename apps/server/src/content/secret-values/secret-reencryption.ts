@@ -1,13 +1,10 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { kidOf } from '../../common/string-cipher';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import type { LeaderTask } from '../../storage/consensus/leader-tasks';
-import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { Keyring } from '../../storage/encryption/keyring';
-import { reencryptAllSecrets } from './commands/reencrypt-secrets.command';
-import type { ReencryptAllSecrets } from './commands/reencrypt-secrets.command';
+import { reencryptAllSecrets, type ReencryptAllSecrets } from './commands/reencrypt-secrets.command';
 import { encryptedSecrets, identityOf } from './encrypted-secrets';
 import { SecretValues } from './secret-values';
 

@@ -1,5 +1,4 @@
-import { canonicalText, parseStored } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { canonicalText, type JsonValue, parseStored } from '@config-guardian/values';
 import * as fc from 'fast-check';
 import { locateReferences, secretNamesIn, resolveReferences } from './secret-references';
 

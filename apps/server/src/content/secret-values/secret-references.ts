@@ -1,6 +1,5 @@
 import { canonicalText } from '@config-guardian/values';
-import type { ValueLocation } from '../../common/json/shortened-pointers';
-import { findValues } from '../../common/json/shortened-pointers';
+import { findValues, type ValueLocation } from '../../common/json/shortened-pointers';
 import { placeholdersIn } from './templates';
 
 /**

@@ -2,25 +2,24 @@ import { Inject, Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { kidOf } from '../../common/string-cipher';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../storage/consensus/domain-events';
 import type { StateView } from '../../storage/consensus/state/state';
 import { Keyring } from '../../storage/encryption/keyring';
-import { purposeOf } from './encrypted-secrets';
-import type { EncryptedSecret, SecretIdentity } from './encrypted-secrets';
+import { type EncryptedSecret, purposeOf, type SecretIdentity } from './encrypted-secrets';
 import { referencesIn, secretNamesIn, resolveReferences } from './secret-references';
 import type { SecretEntity } from './secret.entity';
 import { secretPut } from './secret.events';
-import type { SecretScope, SecretVersionsField } from './secret.rules';
 import {
-  hasTemplates,
-  secretOf,
   everLinkedOwnersOf,
-  secretsProjectOf,
-  secretVersionsOf,
+  hasTemplates,
   pendingVersion,
+  secretOf,
+  type SecretScope,
+  secretsProjectOf,
+  type SecretVersionsField,
+  secretVersionsOf,
 } from './secret.rules';
 import { secrets, pendingSecrets } from './secrets.table';
 import { createPlaceholderLookup, hideTemplates, placeholdersIn, resolveTemplates } from './templates';

@@ -1,5 +1,9 @@
-import type { ReferenceDefinition } from '../../storage/consensus/state/table-definition';
-import { defineTable, stamps, deletedWith } from '../../storage/consensus/state/table-definition';
+import {
+  defineTable,
+  deletedWith,
+  type ReferenceDefinition,
+  stamps,
+} from '../../storage/consensus/state/table-definition';
 import type { ProjectEntity } from '../../access/projects/project.entity';
 import { deletedWithProject, projects } from '../../access/projects/projects.table';
 import { changeRequests } from '../pending-changes/change-request.table';

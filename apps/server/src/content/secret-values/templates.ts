@@ -1,6 +1,11 @@
 // Templates in canonical JSON. A `$template` is one only in a version for which `hasTemplates` is true.
-import { escapedPlaceholderStart, parseTemplate, templateFilters } from '@config-guardian/values';
-import type { TemplateFilter, TemplatePart } from '@config-guardian/values';
+import {
+  escapedPlaceholderStart,
+  parseTemplate,
+  type TemplateFilter,
+  templateFilters,
+  type TemplatePart,
+} from '@config-guardian/values';
 import { findValues } from '../../common/json/shortened-pointers';
 import { unknownStringJson } from '../schemas/validation/unknown-strings';
 

@@ -1,5 +1,4 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { type LeaderTask, LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { keptValueOf } from '../secret-values/secret.rules';

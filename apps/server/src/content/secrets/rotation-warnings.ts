@@ -1,5 +1,4 @@
-import { createWarning } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { createWarning, type Warning } from '@config-guardian/values';
 import type { StateView } from '../../storage/consensus/state/state';
 import { secretOf } from '../secret-values/secret.rules';
 import { pendingRotationsOf } from './pending-rotations.rules';

@@ -4,8 +4,7 @@
 import type { ProtectionEntity } from '../../access/projects/protection.entity';
 import { protectionOf } from '../../access/projects/protection.rules';
 import type { Caller } from '../../common/caller';
-import { rejectionWithAdvice } from '../../common/problems/rejected';
-import type { Rejected } from '../../common/problems/rejected';
+import { type Rejected, rejectionWithAdvice } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';

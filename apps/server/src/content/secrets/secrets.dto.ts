@@ -6,8 +6,7 @@ import { maxVersion } from '../schemas/expected-version';
 import { secretNamePattern } from '../secret-values/secret.rules';
 import { ChangeIntentDto } from '../write-gate/change-intent.dto';
 import { WarningsProperty } from '../../common/http/warnings.dto';
-import { pendingRotationStates } from './pending-rotations.rules';
-import type { PendingRotationSummary } from './pending-rotations.rules';
+import { pendingRotationStates, type PendingRotationSummary } from './pending-rotations.rules';
 
 export const secretNameProperty = { pattern: secretNamePattern.source, maxLength: 255, example: 'db-password' };
 

@@ -1,14 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
 import { randomUUID } from 'node:crypto';
-import { decodeCursor, toPage } from '../../common/http/pagination/page';
-import type { Page, PageQuery } from '../../common/http/pagination/page';
+import { decodeCursor, type Page, type PageQuery, toPage } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { listNames, maxListedNames } from '../../common/problems/list-names';
-import { reject, Rejected } from '../../common/problems/rejected';
-import type { InputError } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { type InputError, reject, Rejected } from '../../common/problems/rejected';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { TimeSlicer } from '../../common/time-slicer';
 import { findReferencingCandidates, findReferencingConfigs } from '../configs/secret-usage';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -16,16 +13,20 @@ import { encodeKey } from '../../storage/consensus/state/table-definition';
 import { KeyComparison } from '../../storage/encryption/key-comparison';
 import { actorName } from '../../access/roles/actor-name.rules';
 import { SchemaChecks } from '../schemas/schema-checks';
-import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
-import type { CommandChoice } from '../../storage/consensus/validate-and-propose';
+import { type CommandChoice, validateAndPropose } from '../../storage/consensus/validate-and-propose';
 import { enforceIntentLimits } from '../write-gate/change-intent';
 import type { Emergency } from '../write-gate/change-intent.rules';
 import { findEmergencyRejection, writeRulesOf } from '../write-gate/write-policy.rules';
 import { deleteSecret } from './commands/delete-secret.command';
-import { putSecretV3, requireVersion } from './commands/put-secret.command';
-import type { SecretName, DirectSecretWrite, PutSecret, WrittenSecret } from './commands/put-secret.command';
-import { repeatSecret } from './commands/repeat-secret.command';
-import type { Repeatable } from './commands/repeat-secret.command';
+import {
+  type DirectSecretWrite,
+  type PutSecret,
+  putSecretV3,
+  requireVersion,
+  type SecretName,
+  type WrittenSecret,
+} from './commands/put-secret.command';
+import { type Repeatable, repeatSecret } from './commands/repeat-secret.command';
 import { rejectNotKept, undoSecretV3 } from './commands/undo-secret.command';
 import { withRedactedErrors } from '../secret-values/secret-validation';
 import { SecretValues } from '../secret-values/secret-values';
@@ -34,13 +35,11 @@ import { keptValueOf, secretNamePattern, secretOf } from '../secret-values/secre
 import { secrets } from '../secret-values/secrets.table';
 import { FutureUsage } from './future-usage';
 import { pendingRotationsOf } from './pending-rotations.rules';
-import { authorizeDirectWrite, protectsSecrets, undoHoursOfRotation } from './secret-protection.rules';
-import type { Rotation } from './secret-protection.rules';
+import { authorizeDirectWrite, protectsSecrets, type Rotation, undoHoursOfRotation } from './secret-protection.rules';
 import type { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
 import { termsOf } from '../write-gate/write-warnings';
 import { findRotationWarnings } from './rotation-warnings';
-import { ReferenceIndex } from './reference-index';
-import type { SecretUsage } from './reference-index';
+import { ReferenceIndex, type SecretUsage } from './reference-index';
 
 const maxValueBytes = 64 * 1024;
 

@@ -20,8 +20,7 @@ import { startRotation } from '../../safety/rollouts/commands/roll-out-rotation.
 import { startRollout } from '../../safety/rollouts/commands/start-rollout.command';
 import { hasLostLinks } from '../../safety/rollouts/rule/consumers.rules';
 import { newApp } from '../../safety/rollouts/rule/cuts.rules';
-import { appsOf } from '../../safety/rollouts/rule/progress.rules';
-import type { AppProgress } from '../../safety/rollouts/rule/progress.rules';
+import { type AppProgress, appsOf } from '../../safety/rollouts/rule/progress.rules';
 import type { StateView } from '../../storage/consensus/state/state';
 import { deleteConfig } from '../configs/commands/delete-config.command';
 import { rollbackConfig } from '../configs/commands/rollback-config.command';

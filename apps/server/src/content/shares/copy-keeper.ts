@@ -10,8 +10,7 @@ import type { ConfigEntity } from '../configs/tables/config.entity';
 import { SecretValues } from '../secret-values/secret-values';
 import { secretNamesOf, secretOf, secretsProjectOf } from '../secret-values/secret.rules';
 import { secrets } from '../secret-values/secrets.table';
-import { keepCopy } from './commands/keep-copy.command';
-import type { CopiedSecret, KeepCopy } from './commands/keep-copy.command';
+import { type CopiedSecret, keepCopy, type KeepCopy } from './commands/keep-copy.command';
 import type { UnlinkConfig } from './commands/unlink-config.command';
 
 const digestOf = (value: string): Buffer => hash('sha256', value, 'buffer');

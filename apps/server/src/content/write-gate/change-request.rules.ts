@@ -1,8 +1,7 @@
 // Roles, approvals, events and timers of change requests. An emergency change, which bypasses approval, is also kept as
 // a change request (with its reason in `emergency`) until another user acknowledges it.
 import { hash } from 'node:crypto';
-import { hasRestrictedToken } from '../../common/caller';
-import type { Caller } from '../../common/caller';
+import { type Caller, hasRestrictedToken } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';

@@ -14,10 +14,16 @@ import type { ChangeRequestEntity } from '../pending-changes/change-request.enti
 import { changeRequests, changeRequestProjects, undoableChanges } from '../pending-changes/change-request.table';
 import { recordEmergencyWrite } from './emergency-writes.rules';
 import { temporaryValuesOf } from './temporary-values.rules';
-import { transferOwnership } from './value-ownership.rules';
-import type { ConfigWrite, OwnershipContext } from './value-ownership.rules';
-import { decideWrite, hashValue, hourMs, writeRulesOf } from './write-policy.rules';
-import type { ChangeAuthorization, ChangesetCircumstances, WriteRules } from './write-policy.rules';
+import { type ConfigWrite, type OwnershipContext, transferOwnership } from './value-ownership.rules';
+import {
+  type ChangeAuthorization,
+  type ChangesetCircumstances,
+  decideWrite,
+  hashValue,
+  hourMs,
+  type WriteRules,
+  writeRulesOf,
+} from './write-policy.rules';
 
 export interface AuthorizedContext extends OwnershipContext, ChangesetCircumstances {
   /** Set if the write is already authorized, for example by an approved change request. */

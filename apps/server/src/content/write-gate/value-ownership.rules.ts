@@ -5,17 +5,17 @@
 // `rebaseInverse` splits the inverse into `remaining` (b: 1) and `overwritten` (a: 1). It also lists `a` in
 // `conflicts`, because 3 is not the original value.
 import {
-  parseContent,
-  parseInverse,
-  serializeOrNull,
   applyInverses,
   inverseOf,
+  type MaybeJson,
+  parseContent,
+  parseInverse,
   rebaseInverse,
+  serializeOrNull,
   storedInverseOf,
   StructuralIds,
   textWriteOf,
 } from '@config-guardian/values';
-import type { MaybeJson } from '@config-guardian/values';
 import type { ConfigName } from '../../common/config-name';
 import { reject } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../storage/consensus/command';

@@ -1,5 +1,4 @@
-import { capWarnings, createWarning } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { capWarnings, createWarning, type Warning } from '@config-guardian/values';
 import { beforeDeadline } from '../../common/deadline';
 import { reject } from '../../common/problems/rejected';
 import type { ChangeWarningSource, CheckedWrite, WarningScope, WarningSource } from './warning-source';

@@ -1,6 +1,5 @@
 import type { PinoLogger } from 'nestjs-pino';
-import { createWarning } from '@config-guardian/values';
-import type { WarningCode } from '@config-guardian/values';
+import { createWarning, type WarningCode } from '@config-guardian/values';
 import { aContext } from '../../../../../test/support/storage/consensus';
 import { Deadline } from '../../common/deadline';
 import type { WarningsQuery } from '../../common/http/warnings.dto';

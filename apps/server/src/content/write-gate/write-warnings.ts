@@ -1,11 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { PinoLogger } from 'nestjs-pino';
-import { capWarnings } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { capWarnings, type Warning } from '@config-guardian/values';
 import type { RequestContext } from '../../common/http/request-context';
-import { WarningReport } from '../../common/http/warning-report';
-import type { WriteTerms } from '../../common/http/warning-report';
+import { WarningReport, type WriteTerms } from '../../common/http/warning-report';
 import type { WarningsQuery } from '../../common/http/warnings.dto';
 import { TimeSlicer } from '../../common/time-slicer';
 import type { CheckedWrite, Submission, WarningScope, WarningSource } from './warning-source';

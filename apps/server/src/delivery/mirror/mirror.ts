@@ -1,5 +1,4 @@
-import { Injectable } from '@nestjs/common';
-import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
+import { Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { reject } from '../../common/problems/rejected';
@@ -11,8 +10,7 @@ import { projectDeleted, projectRestored } from '../../access/projects/project.e
 import { projects } from '../../access/projects/projects.table';
 import { RedisConnections } from '../../storage/redis/redis-connections';
 import { changesSince, mirrorChanges, toBatches } from './mirror-contents';
-import type { MirrorChange } from './mirror-store';
-import { MirrorStore } from './mirror-store';
+import { type MirrorChange, MirrorStore } from './mirror-store';
 
 const tickMs = 500;
 /** How often an unchanged mirror is checked. */

@@ -1,6 +1,11 @@
 import { aLogger } from '../../../../../test/support/delivery/key-usage';
-import { ApiKeyLog, maxAddressesOfAllKeys, maxAddressesPerKey, reservedAddressesPerKey } from './api-key-log';
-import type { LoggedApiKey } from './api-key-log';
+import {
+  ApiKeyLog,
+  type LoggedApiKey,
+  maxAddressesOfAllKeys,
+  maxAddressesPerKey,
+  reservedAddressesPerKey,
+} from './api-key-log';
 
 const noon = '2026-06-01T12:00:00.000Z';
 const hourMs = 3_600_000;

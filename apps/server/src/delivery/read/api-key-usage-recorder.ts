@@ -1,9 +1,7 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { findApiKey, lastUsedOnOf, minVersionForApiKeyUses, utcDayOf } from '../../access/projects/api-key-use.rules';
-import { recordApiKeyUse } from '../../access/projects/commands/record-api-key-use.command';
-import type { DayOfUse } from '../../access/projects/commands/record-api-key-use.command';
+import { type DayOfUse, recordApiKeyUse } from '../../access/projects/commands/record-api-key-use.command';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { ApiKeyUsage } from './api-key-usage';
 

@@ -1,9 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
-import { defaultKeyName } from '../../access/projects/api-key-grant';
+import { type ApiKeyGrant, defaultKeyName } from '../../access/projects/api-key-grant';
 import { ApiKeys } from '../../access/projects/api-keys';
-import { ApiKeyLog } from './api-key-log';
-import type { LoggedApiKey } from './api-key-log';
+import { ApiKeyLog, type LoggedApiKey } from './api-key-log';
 
 export type UsedApiKey = Pick<ApiKeyGrant, 'projectId' | 'apiKeyHash'>;
 

@@ -6,8 +6,7 @@ import {
   noPrecondition,
   root,
 } from '../../../../../test/support/content/config-machine';
-import type { ReadApp } from '../../../../../test/support/delivery/read-app';
-import { aReadApp } from '../../../../../test/support/delivery/read-app';
+import { aReadApp, type ReadApp } from '../../../../../test/support/delivery/read-app';
 import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { updateConfig } from '../../content/configs/commands/update-config.command';
 import { configs } from '../../content/configs/tables/configs.table';

@@ -1,8 +1,7 @@
 import { promisify } from 'node:util';
 import { constants, crc32, deflateRaw } from 'node:zlib';
 import type { ConfigEntity } from '../../content/configs/tables/config.entity';
-import type { ProjectHead, ProjectChunk } from './project-json';
-import { buildProjectChunk } from './project-json';
+import { buildProjectChunk, type ProjectChunk, type ProjectHead } from './project-json';
 
 /** An independently compressed chunk. The gzip trailer needs the running checksum and length. */
 interface DeflatedChunk extends ProjectChunk {

@@ -1,8 +1,7 @@
 import * as fc from 'fast-check';
 import { cases } from '../../../../../test/support/runner/cases';
 import { addConfig, addSchema, aConfigMachine, root } from '../../../../../test/support/content/config-machine';
-import type { ReadApp } from '../../../../../test/support/delivery/read-app';
-import { aReadApp } from '../../../../../test/support/delivery/read-app';
+import { aReadApp, type ReadApp } from '../../../../../test/support/delivery/read-app';
 import { PermittedConfigs } from '../../access/projects/api-key-grant';
 import { createProject } from '../../access/projects/commands/create-project.command';
 import { RowStore } from '../../storage/consensus/state/row-store';

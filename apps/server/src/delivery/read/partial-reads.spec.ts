@@ -1,7 +1,6 @@
 import request from 'supertest';
 import { addConfig, addSchema, aConfigMachine, root } from '../../../../../test/support/content/config-machine';
-import type { ReadApp } from '../../../../../test/support/delivery/read-app';
-import { aReadApp } from '../../../../../test/support/delivery/read-app';
+import { aReadApp, type ReadApp } from '../../../../../test/support/delivery/read-app';
 import { StringCipher } from '../../common/string-cipher';
 import { createConfig } from '../../content/configs/commands/create-config.command';
 import { putSecret } from '../../content/secrets/commands/put-secret.command';

@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Deadline } from '../../common/deadline';
 import { parseReadConsistency } from '../../common/http/read-query';
-import type { ContextRequest, ReadConsistency } from '../../common/http/request-context';
-import { linearizable } from '../../common/http/request-context';
+import { type ContextRequest, linearizable, type ReadConsistency } from '../../common/http/request-context';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { hashApiKey } from '../../access/projects/api-key';
 import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';

@@ -4,13 +4,11 @@ import { formatConfigAge, parseReadConsistency } from '../../common/http/read-qu
 import type { ContextRequest } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
-import { requirePermitted } from '../../access/projects/api-key-grant';
+import { type ApiKeyGrant, requirePermitted } from '../../access/projects/api-key-grant';
 import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
 import { ApiKeys } from '../../access/projects/api-keys';
 import { ReadAdmission } from './read-admission';
-import type { ReadTarget } from './read-target.rules';
-import { findTarget, requireTarget } from './read-target.rules';
+import { findTarget, type ReadTarget, requireTarget } from './read-target.rules';
 import type { ReadConfigQuery } from './read.dto';
 import { ReadService } from './read.service';
 import { sendResponse } from './send-response';

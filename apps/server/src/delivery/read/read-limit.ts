@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { ServerResponse } from 'node:http';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { rateLimitHeaders, rateLimited, setRateLimitHeaders } from '../../access/limits/rate-limited';
 import type { RequestLimit } from '../../access/limits/request-limit';
 import { RequestLimits } from '../../access/limits/request-limits';

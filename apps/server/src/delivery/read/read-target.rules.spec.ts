@@ -1,6 +1,5 @@
 import { Rejected } from '../../common/problems/rejected';
-import type { ReadTarget } from './read-target.rules';
-import { findTarget, findWatchTarget, requireTarget } from './read-target.rules';
+import { findTarget, findWatchTarget, type ReadTarget, requireTarget } from './read-target.rules';
 
 const apiKey = `cfg_${'a'.repeat(43)}`;
 const other = `cfg_${'b'.repeat(43)}`;

@@ -7,8 +7,7 @@ import {
   root,
 } from '../../../../../test/support/content/config-machine';
 import { aConsensus } from '../../../../../test/support/storage/consensus';
-import type { ReadApp } from '../../../../../test/support/delivery/read-app';
-import { aReadApp } from '../../../../../test/support/delivery/read-app';
+import { aReadApp, type ReadApp } from '../../../../../test/support/delivery/read-app';
 import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { createConfig } from '../../content/configs/commands/create-config.command';
 import { deleteConfig } from '../../content/configs/commands/delete-config.command';

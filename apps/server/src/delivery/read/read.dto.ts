@@ -3,8 +3,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, IsOptional, Matches } from 'class-validator';
 import { indexPattern, ReadQuery } from '../../common/http/read-query';
 import { keyPattern } from '../../content/configs/config.rules';
-import type { BooleanString } from '../../common/http/validation/boolean-string';
-import { BooleanStringProperty } from '../../common/http/validation/boolean-string';
+import { type BooleanString, BooleanStringProperty } from '../../common/http/validation/boolean-string';
 import { AnyJson } from '../../content/schemas/any-json';
 
 const keySource = keyPattern.source.slice(1, -1);

@@ -1,5 +1,4 @@
-import { resourceKey } from '@config-guardian/protocols';
-import type { SpringRequest } from '@config-guardian/protocols';
+import { resourceKey, type SpringRequest } from '@config-guardian/protocols';
 import { Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { listsEtag } from '../../common/http/etag';
@@ -8,16 +7,12 @@ import { requireConfig } from '../../content/configs/config.rules';
 import type { ConfigEntity } from '../../content/configs/tables/config.entity';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
-import { PermittedConfigs, requirePermitted } from '../../access/projects/api-key-grant';
+import { type ApiKeyGrant, PermittedConfigs, requirePermitted } from '../../access/projects/api-key-grant';
 import { shortHash } from '../../access/projects/project-fingerprint';
 import type { LargeResponse } from './large-response';
-import type { CachedResponse, Representation } from './response-cache';
-import { ResponseCache, toSpringTarget } from './response-cache';
-import type { ProjectRevision } from './project-revisions';
-import { ProjectRevisions } from './project-revisions';
-import { projectChunks } from './project-json';
-import type { ProjectHead } from './project-json';
+import { type CachedResponse, type Representation, ResponseCache, toSpringTarget } from './response-cache';
+import { type ProjectRevision, ProjectRevisions } from './project-revisions';
+import { projectChunks, type ProjectHead } from './project-json';
 import { ServedConfigs } from './served-configs';
 import type { Audience, WatchedKeys } from './watch/event-frames';
 

@@ -1,5 +1,4 @@
-import { SpringError, springResponse } from '@config-guardian/protocols';
-import type { SpringRequest } from '@config-guardian/protocols';
+import { SpringError, type SpringRequest, springResponse } from '@config-guardian/protocols';
 import { Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { toUnpooled, unpooledFromString } from '../../common/unpooled-buffer';
@@ -8,8 +7,7 @@ import { shortHash } from '../../access/projects/project-fingerprint';
 import { CompressedBodies } from './compression/compressed-bodies';
 import { Compressor } from './compression/compressor';
 import { LargeResponse } from './large-response';
-import { toConfigJson, projectChunks } from './project-json';
-import type { ProjectHead } from './project-json';
+import { projectChunks, type ProjectHead, toConfigJson } from './project-json';
 
 /** A cached response: the uncompressed body with its ETag, and compressed forms that are built on demand. */
 export interface CachedResponse {

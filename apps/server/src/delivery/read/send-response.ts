@@ -1,13 +1,11 @@
 import type { Request, Response } from 'express';
 import { pipeline, Readable } from 'node:stream';
 import { etagWithCoding, matchEtag } from '../../common/http/etag';
-import type { AcceptedCodings, Coding } from './compression/accepted-codings';
-import { acceptedCodings } from './compression/accepted-codings';
+import { type AcceptedCodings, acceptedCodings, type Coding } from './compression/accepted-codings';
 import { createCompressionStream } from './compression/compressor';
 import { awaitRepresentation, readyRepresentation } from './compression/representation';
 import type { LargeResponse } from './large-response';
-import type { CachedResponse } from './response-cache';
-import { contentTypeOf, textSecurityPolicy } from './response-cache';
+import { type CachedResponse, contentTypeOf, textSecurityPolicy } from './response-cache';
 
 /** Sends 304 if the client has the current version, and otherwise the body in an encoding that the client accepts. */
 export function sendResponse(

@@ -8,8 +8,11 @@ import { OptionalBody } from '../../common/http/validation/optional-body';
 import type { RequestContext } from '../../common/http/request-context';
 import { WarningReport } from '../../common/http/warning-report';
 import { deleteConfig } from '../../content/configs/commands/delete-config.command';
-import { ConfigDeletionBody, ConfigDeletionQuery } from '../../content/configs/config-deletion.dto';
-import type { ConfigDeletionOptions } from '../../content/configs/config-deletion.dto';
+import {
+  ConfigDeletionBody,
+  type ConfigDeletionOptions,
+  ConfigDeletionQuery,
+} from '../../content/configs/config-deletion.dto';
 import { ConfigsService } from '../../content/configs/configs.service';
 import { Executes, AllowApiTokens } from '../../storage/consensus/access.decorators';
 import { DeletionPreviews } from './deletion-previews';

@@ -1,12 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import type { ConfigName } from '../../common/config-name';
-import { unusedPreview } from '../../common/http/deletion-preview';
-import type { DeletionPreviewDto } from '../../common/http/deletion-preview';
+import { type DeletionPreviewDto, unusedPreview } from '../../common/http/deletion-preview';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { findCopy } from '../../content/configs/copies/copy.rules';
-import { unlinkConfig } from '../../content/shares/commands/unlink-config.command';
-import type { UnlinkConfig } from '../../content/shares/commands/unlink-config.command';
+import { unlinkConfig, type UnlinkConfig } from '../../content/shares/commands/unlink-config.command';
 import { unshareConfig } from '../../content/shares/commands/unshare-config.command';
 import { CopyKeeper } from '../../content/shares/copy-keeper';
 import type { ShareName, ShareResult } from '../../content/shares/share.rules';

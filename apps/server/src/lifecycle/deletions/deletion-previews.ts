@@ -1,6 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import type { AffectedEnvironmentDto, DeletionPreviewDto } from '../../common/http/deletion-preview';
-import { restorableForever, unusedPreview } from '../../common/http/deletion-preview';
+import {
+  type AffectedEnvironmentDto,
+  type DeletionPreviewDto,
+  restorableForever,
+  unusedPreview,
+} from '../../common/http/deletion-preview';
 import { TimeSlicer } from '../../common/time-slicer';
 import { requireConfig } from '../../content/configs/config.rules';
 import { requireNoCopies, requireNoLinkedSources, requireNotCopy } from '../../content/configs/copies/copy.rules';

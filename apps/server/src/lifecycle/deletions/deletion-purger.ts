@@ -1,11 +1,9 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { DeletionEntity } from '../../storage/consensus/deletions/deletion.entity';
 import { restorableUntil } from '../../storage/consensus/deletions/deletion.rules';
 import { deletions } from '../../storage/consensus/deletions/deletions.table';
-import type { LeaderTask } from '../../storage/consensus/leader-tasks';
-import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { purgeProjectRows } from '../../access/projects/commands/purge-project-rows.command';
 import { removeProject } from '../../access/projects/commands/remove-project.command';
 import { projects } from '../../access/projects/projects.table';

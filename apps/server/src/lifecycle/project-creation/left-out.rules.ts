@@ -1,6 +1,5 @@
 import { namedApiKeys } from '../../access/projects/projects.table';
-import type { LeftOutKind } from '../../access/projects/projects.dto';
-import { leftOutKinds } from '../../access/projects/projects.dto';
+import { type LeftOutKind, leftOutKinds } from '../../access/projects/projects.dto';
 import { retentionPolicies } from '../../changes/retention/retention.table';
 import { configs } from '../../content/configs/tables/configs.table';
 import { secrets } from '../../content/secret-values/secrets.table';

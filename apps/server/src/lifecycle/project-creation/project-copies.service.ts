@@ -9,8 +9,7 @@ import {
   createEnvironmentLike,
   createEnvironmentLikeV2,
 } from '../../changes/environments/commands/create-environment-like.command';
-import type { NewIdentity } from '../../changes/environments/commands/create-project-like.command';
-import { createProjectLike } from '../../changes/environments/commands/create-project-like.command';
+import { createProjectLike, type NewIdentity } from '../../changes/environments/commands/create-project-like.command';
 import { findInheritance, inheritsAny } from '../../changes/environments/inherited-settings';
 import type { ProjectCopy } from '../../changes/environments/project-copy.rules';
 import type { RequestContext } from '../../common/http/request-context';

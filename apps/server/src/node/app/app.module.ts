@@ -1,5 +1,4 @@
-import type { DynamicModule, OnModuleDestroy } from '@nestjs/common';
-import { Module } from '@nestjs/common';
+import { type DynamicModule, Module, type OnModuleDestroy } from '@nestjs/common';
 import { APP_FILTER, APP_GUARD, APP_INTERCEPTOR, Reflector } from '@nestjs/core';
 import { PinoLogger } from 'nestjs-pino';
 import { join } from 'node:path';

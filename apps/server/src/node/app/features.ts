@@ -6,8 +6,7 @@ import { changesetsFeature } from '../../changes/changeset-api/changesets.featur
 import { cliLoginFeature } from '../../access/cli-login/cli-login.feature';
 import { clusterFeature } from '../cluster/cluster.feature';
 import { configsFeature } from '../../content/configs/configs.feature';
-import { CommandRegistry } from '../../storage/consensus/command.registry';
-import type { Feature } from '../../storage/consensus/command.registry';
+import { CommandRegistry, type Feature } from '../../storage/consensus/command.registry';
 import { delegationFeature } from '../../content/delegation/delegation.feature';
 import { environmentsFeature } from '../../changes/environments/environments.feature';
 import { passwordChangesFeature } from '../../access/password-changes/password-changes.feature';

@@ -1,8 +1,6 @@
-import type { OpenAPIObject } from '@nestjs/swagger';
-import { getSchemaPath } from '@nestjs/swagger';
+import { getSchemaPath, type OpenAPIObject } from '@nestjs/swagger';
 import { operationsOf } from './openapi-examples';
-import type { Message, Schema } from './openapi-schemas';
-import { allSchemas, namedSchemas, referencedName } from './openapi-schemas';
+import { allSchemas, type Message, namedSchemas, referencedName, type Schema } from './openapi-schemas';
 
 /** The name of each merged schema, by the sorted names of its variants. */
 const mergedNames: Readonly<Record<string, string>> = {

@@ -7,8 +7,7 @@ import { parseSettings } from '../../common/settings/settings';
 import { createApp } from './create-app';
 import { openApiDocument, openApiYaml } from './openapi';
 import { inlineComponents } from './openapi-components';
-import type { Message, Schema } from './openapi-schemas';
-import { namedSchemas, referencedName } from './openapi-schemas';
+import { type Message, namedSchemas, referencedName, type Schema } from './openapi-schemas';
 
 const root = join(__dirname, '../../../../..');
 const committed = readFileSync(join(root, 'openapi', 'openapi.yaml'), 'utf8');

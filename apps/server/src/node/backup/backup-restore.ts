@@ -6,15 +6,13 @@ import { requestLogFields } from '../../common/http/middleware/access-log.middle
 import type { ContextRequest } from '../../common/http/request-context';
 import { sendContinue } from '../../common/http/server/unreadable-requests';
 import { reject, Rejected } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { CommandRegistry } from '../../storage/consensus/command.registry';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { InvalidBackupError } from './backup-format';
 import { requireEmptyCluster } from './empty-cluster.rules';
-import type { VerifiedBackup } from './restore-backup';
-import { replaceClusterOf, withBackup } from './restore-backup';
+import { replaceClusterOf, type VerifiedBackup, withBackup } from './restore-backup';
 import { Spool } from '../../storage/consensus/spool';
 import { ClusterReplacement } from '../../storage/consensus/succession/cluster-replacement';
 import { Keyring } from '../../storage/encryption/keyring';

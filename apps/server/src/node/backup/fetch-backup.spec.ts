@@ -3,8 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { htmlPage, jsonError, nodeProblem } from '../../../../../test/support/http/gateway';
-import { fetchBackup } from './fetch-backup';
-import type { BackupRequest } from './fetch-backup';
+import { type BackupRequest, fetchBackup } from './fetch-backup';
 
 const requestedPaths: string[] = [];
 let reply = htmlPage(307);

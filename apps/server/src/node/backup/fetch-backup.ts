@@ -3,8 +3,7 @@ import { access, open, rename, rm, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { describeProxyResponse, isNodeProblem } from '@config-guardian/values';
 import { InvalidBackupError } from './backup-format';
-import { verifyBackup } from './unpack-backup';
-import type { KnownTables, UnpackedBackup } from './unpack-backup';
+import { type KnownTables, type UnpackedBackup, verifyBackup } from './unpack-backup';
 
 interface Login {
   readonly email: string;

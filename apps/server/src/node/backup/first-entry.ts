@@ -1,5 +1,4 @@
-import type { LogEntry } from '@config-guardian/raft-node';
-import { commandEntry } from '@config-guardian/raft-node';
+import { commandEntry, type LogEntry } from '@config-guardian/raft-node';
 import { selectCommandVersion } from '../../storage/consensus/command';
 import { encodeEnvelope } from '../../storage/consensus/envelope';
 import type { StatePosition } from '../../storage/consensus/state-machine';

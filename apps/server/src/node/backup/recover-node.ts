@@ -1,5 +1,4 @@
-import type { CommittedEntry } from '@config-guardian/raft-node';
-import { singleNodeLog, nodeOf, startIndexOf } from '@config-guardian/raft-node';
+import { type CommittedEntry, nodeOf, singleNodeLog, startIndexOf } from '@config-guardian/raft-node';
 import type { ClusterMemberEntity } from '../cluster/cluster-member.entity';
 import { clusterMembers } from '../cluster/cluster-members.table';
 import { addMember } from '../cluster/commands/add-member.command';

@@ -1,5 +1,4 @@
-import type { InitialLog, LogContinuation } from '@config-guardian/raft-node';
-import { singleNodeLog } from '@config-guardian/raft-node';
+import { type InitialLog, type LogContinuation, singleNodeLog } from '@config-guardian/raft-node';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
@@ -16,16 +15,14 @@ import { reject } from '../../common/problems/rejected';
 import { formatMebibytes, restoreLimitOf } from '../../storage/consensus/state-budget';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { ReplacementFiles } from '../../storage/consensus/succession/replacement-files';
-import type { BackupHeader } from './backup-format';
 import type { Keyring } from '../../storage/encryption/keyring';
 import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
 import { missingPepperOf } from '../../access/users/password';
 import { users } from '../../access/users/users.table';
-import { InvalidBackupError } from './backup-format';
+import { type BackupHeader, InvalidBackupError } from './backup-format';
 import { checkKeys } from './backup-keys';
 import { firstEntry } from './first-entry';
-import type { UnpackedBackup } from './unpack-backup';
-import { unpackBackup } from './unpack-backup';
+import { unpackBackup, type UnpackedBackup } from './unpack-backup';
 import type { RestoredDto } from './backup.dto';
 
 /** A fully verified backup that is ready to be installed. */

@@ -1,7 +1,8 @@
-import type { CommittedEntry, LogEntry } from '@config-guardian/raft-node';
 import {
   asCommitted,
+  type CommittedEntry,
   DirectoryInUse,
+  type LogEntry,
   memberId,
   openRaftLog,
   startIndexOf,

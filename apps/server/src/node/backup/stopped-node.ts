@@ -1,7 +1,8 @@
-import type { CommittedEntry, LogContinuation } from '@config-guardian/raft-node';
 import {
   asCommitted,
+  type CommittedEntry,
   lockDirectory,
+  type LogContinuation,
   logExists,
   LogMismatch,
   RealFileSystem,
@@ -13,8 +14,7 @@ import type { CommandRegistry } from '../../storage/consensus/command.registry';
 import { recoverLogSwapLocked, swapLog } from '../../storage/consensus/log/log-swap';
 import { RaftMetaEntity } from '../../storage/consensus/tables/raft-meta.entity';
 import { restoreState } from '../../storage/consensus/restore-state';
-import type { AppliedEntry, StatePosition } from '../../storage/consensus/state-machine';
-import { StateMachine } from '../../storage/consensus/state-machine';
+import { type AppliedEntry, StateMachine, type StatePosition } from '../../storage/consensus/state-machine';
 import { readMeta } from '../../storage/consensus/stored-rows';
 import { ReplacementFiles } from '../../storage/consensus/succession/replacement-files';
 import { DatabaseSession } from '../../storage/database/database-session';

@@ -8,15 +8,18 @@ import { createGunzip } from 'node:zlib';
 import { auditHash, firstAuditHead } from '../../storage/consensus/hashes/audit-chain';
 import type { AuditRecordEntity } from '../../storage/consensus/tables/audit-record.entity';
 import { historyFile } from '../../storage/consensus/snapshots/install-snapshot';
-import { toLine, splitLines } from '../../storage/consensus/snapshots/snapshot-lines';
-import type { SnapshotHeader, SnapshotRow } from '../../storage/consensus/snapshots/snapshot-lines';
+import {
+  type SnapshotHeader,
+  type SnapshotRow,
+  splitLines,
+  toLine,
+} from '../../storage/consensus/snapshots/snapshot-lines';
 import { currentFile } from '../../storage/consensus/snapshots/take-snapshot';
 import type { CommandRegistry } from '../../storage/consensus/command.registry';
 import type { EncryptedColumn } from '../../storage/consensus/encrypted-column';
 import { rowBytes } from '../../storage/consensus/state/row-size';
 import type { TableDefinition } from '../../storage/consensus/state/table-definition';
-import type { BackupFooter, BackupHeader } from './backup-format';
-import { tablesInBackup, InvalidBackupError } from './backup-format';
+import { type BackupFooter, type BackupHeader, InvalidBackupError, tablesInBackup } from './backup-format';
 
 const flushThresholdChars = 1 << 20;
 /** Four times the highest content size limit that a node can be configured with. */

@@ -7,10 +7,8 @@ import { readFileLines } from '../../storage/consensus/snapshots/snapshot-lines'
 import { currentFile, takeSnapshot } from '../../storage/consensus/snapshots/take-snapshot';
 import { stateHash } from '../../storage/consensus/hashes/state-hash';
 import type { TableDefinition } from '../../storage/consensus/state/table-definition';
-import type { BackupFooter, BackupHeader } from './backup-format';
-import { tablesInBackup } from './backup-format';
-import { holdSnapshotIfPruning, requireNoRemovalAfter } from './stable-history';
-import type { HeldSnapshot } from './stable-history';
+import { type BackupFooter, type BackupHeader, tablesInBackup } from './backup-format';
+import { type HeldSnapshot, holdSnapshotIfPruning, requireNoRemovalAfter } from './stable-history';
 
 export interface BackupOrigin {
   readonly clusterId: string;

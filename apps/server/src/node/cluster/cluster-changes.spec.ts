@@ -1,5 +1,4 @@
-import type { LogMember } from '@config-guardian/raft-node';
-import { memberId } from '@config-guardian/raft-node';
+import { type LogMember, memberId } from '@config-guardian/raft-node';
 import { aMachine } from '../../../../../test/support/storage/state-machine';
 import { Deadline } from '../../common/deadline';
 import type { Settings } from '../../common/settings/settings';

@@ -3,8 +3,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import type { CommandDefinition } from '../../storage/consensus/command';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { AddMemberDto, ClusterDto, TransferLeadershipDto } from './cluster.dto';
@@ -16,10 +15,14 @@ import { promoteMember } from './commands/promote-member.command';
 import { removeMember } from './commands/remove-member.command';
 import { transferLeadership } from './commands/transfer-leadership.command';
 import { ReplicationProgress } from './replication-progress';
-import { requireMember } from './member.rules';
-import type { MemberView } from './member.rules';
-import { isSafeChange, pendingChanges, endangersQuorum, explainBlockedPromotion } from './membership.rules';
-import type { MemberProgress } from './membership.rules';
+import { type MemberView, requireMember } from './member.rules';
+import {
+  endangersQuorum,
+  explainBlockedPromotion,
+  isSafeChange,
+  type MemberProgress,
+  pendingChanges,
+} from './membership.rules';
 import { PeerDirectory } from './peer-directory';
 import { RemovalDrain } from './removal-drain';
 import { SharedReplicas } from './shared-replicas';

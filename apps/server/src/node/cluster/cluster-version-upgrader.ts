@@ -1,10 +1,8 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { clusterVersionFloor, newestClusterVersion } from '../../common/release';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import type { LeaderTask } from '../../storage/consensus/leader-tasks';
-import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { clusterMembers } from './cluster-members.table';
 import { raiseVersion } from './commands/raise-version.command';
 import { commonClusterVersion } from './member.rules';

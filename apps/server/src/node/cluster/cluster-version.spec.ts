@@ -1,8 +1,12 @@
 import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
 import { aMachine } from '../../../../../test/support/storage/state-machine';
 import { clusterVersionFloor, newestClusterVersion, release } from '../../common/release';
-import type { CommandDefinition } from '../../storage/consensus/command';
-import { defineCommand, selectCommandVersion, theSystem } from '../../storage/consensus/command';
+import {
+  type CommandDefinition,
+  defineCommand,
+  selectCommandVersion,
+  theSystem,
+} from '../../storage/consensus/command';
 import { succeedCluster } from '../../storage/consensus/succession/succeed-cluster.command';
 import { clusterFeature } from './cluster.feature';
 import { clusterMembers } from './cluster-members.table';

@@ -8,8 +8,7 @@ import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { KeyComparison } from '../../storage/encryption/key-comparison';
 import type { ClusterDto, MemberDto } from './cluster.dto';
 import { clusterMembers } from './cluster-members.table';
-import { ReplicationProgress } from './replication-progress';
-import type { Progress } from './replication-progress';
+import { type Progress, ReplicationProgress } from './replication-progress';
 import { explainBlockedPromotion } from './membership.rules';
 import { PeerDirectory } from './peer-directory';
 

@@ -1,8 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsOptional, IsString, Matches, ValidateBy } from 'class-validator';
 import { isAddress } from '../../common/settings/cluster-settings';
-import { keyStates } from '../../storage/encryption/key-comparison';
-import type { KeyStatus } from '../../storage/encryption/key-comparison';
+import { keyStates, type KeyStatus } from '../../storage/encryption/key-comparison';
 
 /** Validates `host:port`. An IPv6 address must be in brackets. */
 export const IsAddress = () =>

@@ -1,14 +1,12 @@
 import { PeerError } from '@config-guardian/raft-node';
-import { Injectable } from '@nestjs/common';
-import type { OnApplicationBootstrap, OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnApplicationBootstrap, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { tryTransferLeadership } from '../../storage/consensus/log/leadership-transfer';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { NodeDatabase } from '../../storage/database/node-database';
 import { commitsWaitForStandby } from '../../storage/database/standby-wait';
-import { chooseTransferTarget } from './transfer-target.rules';
-import type { StallsByNode } from './transfer-target.rules';
+import { chooseTransferTarget, type StallsByNode } from './transfer-target.rules';
 
 const databaseMethod = 'cluster/database';
 const checkIntervalMs = 500;

@@ -1,6 +1,5 @@
 import type { PeerIdentity } from '@config-guardian/raft-node';
-import { Injectable } from '@nestjs/common';
-import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { Readiness } from '../../common/readiness';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';

@@ -1,7 +1,12 @@
-import type { JoinResponse, JoinRequest, PeerIdentity } from '@config-guardian/raft-node';
-import { joinMethod, PeerError, waitingMethod } from '@config-guardian/raft-node';
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import {
+  joinMethod,
+  type JoinRequest,
+  type JoinResponse,
+  PeerError,
+  type PeerIdentity,
+  waitingMethod,
+} from '@config-guardian/raft-node';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { isAddress } from '../../common/settings/cluster-settings';
 import { problems } from '../../common/problems/problems';
 import { Rejected } from '../../common/problems/rejected';

@@ -1,6 +1,5 @@
 import type { ClusterMemberEntity, DesiredRole } from './cluster-member.entity';
-import type { MemberProgress } from './membership.rules';
-import { isSafeChange, pendingChanges, endangersQuorum } from './membership.rules';
+import { endangersQuorum, isSafeChange, type MemberProgress, pendingChanges } from './membership.rules';
 
 const member = (nodeId: string, standing: DesiredRole): ClusterMemberEntity => ({
   nodeId,

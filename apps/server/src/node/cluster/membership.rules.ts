@@ -1,5 +1,4 @@
-import type { Configuration, MemberChange } from '@config-guardian/raft-node';
-import { memberId, nodeOf } from '@config-guardian/raft-node';
+import { type Configuration, type MemberChange, memberId, nodeOf } from '@config-guardian/raft-node';
 import type { ClusterMemberEntity } from './cluster-member.entity';
 
 /** A member's replication progress, as tracked by the leader. */

@@ -1,7 +1,5 @@
-import type { PeerIdentity } from '@config-guardian/raft-node';
-import { memberId, PeerError } from '@config-guardian/raft-node';
-import { Injectable } from '@nestjs/common';
-import type { OnApplicationBootstrap, OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { memberId, PeerError, type PeerIdentity } from '@config-guardian/raft-node';
+import { Injectable, type OnApplicationBootstrap, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { Rejected } from '../../common/problems/rejected';
 import { Readiness } from '../../common/readiness';
@@ -14,8 +12,7 @@ import type { ClusterMemberEntity, DesiredRole } from './cluster-member.entity';
 import { clusterMembers } from './cluster-members.table';
 import { announceMember } from './commands/announce-member.command';
 import { memberChanged } from './member.events';
-import { pickIdentity } from './member.rules';
-import type { MemberIdentity } from './member.rules';
+import { type MemberIdentity, pickIdentity } from './member.rules';
 import { PeerDirectory } from './peer-directory';
 
 export const desiredRoleMethod = 'cluster/standing';

@@ -1,5 +1,4 @@
-import type { PeerIdentity } from '@config-guardian/raft-node';
-import { memberId, nodeOf } from '@config-guardian/raft-node';
+import { memberId, nodeOf, type PeerIdentity } from '@config-guardian/raft-node';
 import type { ClusterMemberEntity } from './cluster-member.entity';
 
 export interface PeerSources {

@@ -1,10 +1,13 @@
-import { memberId } from '@config-guardian/raft-node';
-import type { PeerIdentity } from '@config-guardian/raft-node';
-import { Inject, Injectable } from '@nestjs/common';
-import type { OnApplicationBootstrap, OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { memberId, type PeerIdentity } from '@config-guardian/raft-node';
+import {
+  Inject,
+  Injectable,
+  type OnApplicationBootstrap,
+  type OnModuleDestroy,
+  type OnModuleInit,
+} from '@nestjs/common';
 import { clusterVersionFloor } from '../../common/release';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../storage/consensus/domain-events';
@@ -12,8 +15,7 @@ import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { clusterMembers } from './cluster-members.table';
 import { announceMember } from './commands/announce-member.command';
 import { memberChanged } from './member.events';
-import { pickIdentity } from './member.rules';
-import type { MemberIdentity } from './member.rules';
+import { type MemberIdentity, pickIdentity } from './member.rules';
 import { removedPeers, peerAddresses } from './peer-addresses.rules';
 
 /** Polling catches changes that emit no event, such as an installed snapshot or a new Raft configuration. */

@@ -1,5 +1,4 @@
-import type { LogStatus } from '@config-guardian/raft-node';
-import { LogError } from '@config-guardian/raft-node';
+import { LogError, type LogStatus } from '@config-guardian/raft-node';
 import type { PinoLogger } from 'nestjs-pino';
 import type { ConsensusNode } from '../../storage/consensus/consensus-node';
 import type { ConsensusService } from '../../storage/consensus/consensus.service';

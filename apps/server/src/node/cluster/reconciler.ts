@@ -1,13 +1,11 @@
 import type { MemberChange } from '@config-guardian/raft-node';
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { tryTransferLeadership } from '../../storage/consensus/log/leadership-transfer';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../storage/consensus/domain-events';
-import type { LeaderTask } from '../../storage/consensus/leader-tasks';
-import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { clusterMembers } from './cluster-members.table';
 import { ReplicationProgress } from './replication-progress';
 import { leadershipTransferRequested, memberChanged } from './member.events';

@@ -1,8 +1,6 @@
 import { PeerError } from '@config-guardian/raft-node';
-import { Inject, Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import type { MemberProgress } from './membership.rules';

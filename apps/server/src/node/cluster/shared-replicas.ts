@@ -1,13 +1,11 @@
 import { LogError } from '@config-guardian/raft-node';
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { reject } from '../../common/problems/rejected';
 import { clusterVersionFloor, fullStopUpgradeStep, newestClusterVersion, release } from '../../common/release';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import type { LeaderTask } from '../../storage/consensus/leader-tasks';
-import { LeaderTasks } from '../../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { clusterMembers } from './cluster-members.table';
 import { announceMember } from './commands/announce-member.command';
 import { PeerDirectory } from './peer-directory';

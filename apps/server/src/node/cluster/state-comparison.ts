@@ -1,15 +1,12 @@
-import { memberId } from '@config-guardian/raft-node';
-import type { LogMember } from '@config-guardian/raft-node';
-import { Injectable } from '@nestjs/common';
-import type { OnApplicationBootstrap, OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { type LogMember, memberId } from '@config-guardian/raft-node';
+import { Injectable, type OnApplicationBootstrap, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { Readiness } from '../../common/readiness';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { tryTransferLeadership } from '../../storage/consensus/log/leadership-transfer';
 import type { CheckpointHashes } from '../../storage/consensus/hashes/hash-checkpoints';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
-import { findDivergedNodes, latestVerdict } from './divergence.rules';
-import type { Verdict } from './divergence.rules';
+import { findDivergedNodes, latestVerdict, type Verdict } from './divergence.rules';
 
 const hashesMethod = 'cluster/hashes';
 const compareIntervalMs = 2_000;

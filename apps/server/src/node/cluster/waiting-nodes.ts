@@ -1,5 +1,10 @@
-import type { JoinRequest, PeerIdentity } from '@config-guardian/raft-node';
-import { invitedMethod, PeerError, waitingMethod } from '@config-guardian/raft-node';
+import {
+  invitedMethod,
+  type JoinRequest,
+  PeerError,
+  type PeerIdentity,
+  waitingMethod,
+} from '@config-guardian/raft-node';
 import { Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { reject } from '../../common/problems/rejected';

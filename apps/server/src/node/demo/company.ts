@@ -1,6 +1,5 @@
 // The demo's bookshop, created through the public API.
-import { logIn } from './api-session';
-import type { ApiSession } from './api-session';
+import { type ApiSession, logIn } from './api-session';
 
 export const visitorEmail = 'you@example.com';
 

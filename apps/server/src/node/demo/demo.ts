@@ -7,8 +7,7 @@ import { Worker } from 'node:worker_threads';
 import type { RequestDto } from '../../changes/change-requests/input/change-request.dto';
 import { printText } from '../../common/print';
 import { exitWithParent } from '../app/stop-signals';
-import { createCompany, visitorEmail } from './company';
-import type { Company, Instance } from './company';
+import { type Company, createCompany, type Instance, visitorEmail } from './company';
 import { Narrator } from './narrator';
 import { requireFreePort, startTemporaryNode } from './temporary-node';
 

@@ -1,8 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { statfs } from 'node:fs/promises';
 import { Readiness } from '../../common/readiness';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { NodeDatabase } from '../../storage/database/node-database';

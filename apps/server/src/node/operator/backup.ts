@@ -1,13 +1,11 @@
 import 'reflect-metadata';
 import { isApiToken } from '../../access/auth/api-token';
 import { neededKeysOf, saveGeneratedKeys } from '../backup/backup-keys';
-import { fetchBackup } from '../backup/fetch-backup';
-import type { BackupRequest } from '../backup/fetch-backup';
+import { type BackupRequest, fetchBackup } from '../backup/fetch-backup';
 import type { UnpackedBackup } from '../backup/unpack-backup';
 import { printText } from '../../common/print';
 import { optional, readSetting } from '../../common/settings/setting';
-import type { Settings } from '../../common/settings/settings';
-import { parseSettings } from '../../common/settings/settings';
+import { parseSettings, type Settings } from '../../common/settings/settings';
 import { isGeneratedKey } from '../../storage/encryption/node-keys';
 import { createRegistry } from '../app/features';
 import { runCommand, printLines, UsageError } from './operator-command';

@@ -1,6 +1,5 @@
 import 'reflect-metadata';
-import type { Recovery } from '../backup/recover-node';
-import { recover, planRecovery } from '../backup/recover-node';
+import { planRecovery, recover, type Recovery } from '../backup/recover-node';
 import type { StoppedNode } from '../backup/stopped-node';
 import { requireNodeDirectory } from '../../common/node-directory';
 import type { Settings } from '../../common/settings/settings';

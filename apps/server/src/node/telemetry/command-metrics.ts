@@ -1,5 +1,4 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import type { Counter } from 'prom-client';
 import { auditRecords } from '../../storage/consensus/hashes/audit-chain';
 import type { AuditRecordEntity } from '../../storage/consensus/tables/audit-record.entity';

@@ -1,14 +1,11 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import type { Server } from 'node:http';
 import type { Counter } from 'prom-client';
-import type { EndListener } from '../../common/http/server/open-requests';
-import { OpenRequests } from '../../common/http/server/open-requests';
+import { type EndListener, OpenRequests } from '../../common/http/server/open-requests';
 import { findSentProblem } from '../../common/http/sent-problem';
 import { problemSentEvent } from '../../common/http/server/unreadable-requests';
-import type { ReadCounts } from '../../delivery/read/workers/read-counts';
-import { durationBuckets } from '../../delivery/read/workers/read-counts';
+import { durationBuckets, type ReadCounts } from '../../delivery/read/workers/read-counts';
 import { ReadWorkers } from '../../delivery/read/workers/read-workers';
 import { methodLabel, routeLabel, statusLabel } from './http-labels';
 import { Metrics } from './metrics';

@@ -1,15 +1,12 @@
-import { Inject, Injectable } from '@nestjs/common';
-import type { OnApplicationBootstrap, OnApplicationShutdown } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import type { Circuit } from '../../common/resilience/circuit';
 import { Circuits } from '../../common/resilience/circuits';
 import { Metrics } from './metrics';
 import { otlpCircuit } from './otlp-circuit';
 import { otlpMetrics } from './otlp-metrics';
-import type { OtlpTarget } from '../../common/settings/otlp-target';
-import { metricsTarget } from '../../common/settings/otlp-target';
+import { metricsTarget, type OtlpTarget } from '../../common/settings/otlp-target';
 import { resourceOf } from './resource';
 
 const exportTimeoutMs = 5_000;

@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { createWarning, formatCount } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { createWarning, formatCount, type Warning } from '@config-guardian/values';
 import { defaultKeyName } from '../../access/projects/api-key-grant';
 import { keysNamed, lastUsedOnOf, trackingStartOf } from '../../access/projects/api-key-use.rules';
 import type { RegenerateApiKeyDto, RegeneratedApiKeyDto } from '../../access/projects/projects.dto';
@@ -10,8 +9,7 @@ import { WarningReport } from '../../common/http/warning-report';
 import type { WarningsQuery } from '../../common/http/warnings.dto';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { isSameKey, lastUseOf, mayHaveForgottenRecentUse } from './connections.rules';
-import type { TrackedApiKey } from './connections.rules';
+import { isSameKey, lastUseOf, mayHaveForgottenRecentUse, type TrackedApiKey } from './connections.rules';
 import type { ApiKeysDto, UsedApiKeyDto } from './instances.dto';
 import { countDistinctInstances } from './instance';
 import { InstancesService } from './instances.service';

@@ -3,8 +3,7 @@
 // Times are in milliseconds since the epoch.
 import { utcDayOf } from '../../access/projects/api-key-use.rules';
 import { groupBy } from '../../common/group-by';
-import { countDistinctInstances } from './instance';
-import type { SeenInstance } from './instance';
+import { countDistinctInstances, type SeenInstance } from './instance';
 import type { InstanceDto } from './instances.dto';
 
 /** The fields of a listed instance that show the progress of its restart. */

@@ -1,8 +1,7 @@
 // A consumer is a project that links another project's shared configs. This file decides what the owner of those
 // configs sees of a consumer's instances: names, states and counts, but neither free text nor the consumer's own
 // configs.
-import { qualifyApp } from './consumers.rules';
-import type { Consumer } from './consumers.rules';
+import { type Consumer, qualifyApp } from './consumers.rules';
 import type { InstanceDto, InstancesDto } from './instances.dto';
 
 /** Replaces the free text with which a consumer's instance describes a problem. */

@@ -1,7 +1,13 @@
 // The counters in the reports of instances: their API schema, their validation, and their conversion for the rules.
 import { ApiProperty, ApiPropertyOptional, getSchemaPath } from '@nestjs/swagger';
-import type { Count, Counters, ReportedCounters } from './counters.rules';
-import { builtInSignals, maxOutcomes, outcomePrefix } from './counters.rules';
+import {
+  builtInSignals,
+  type Count,
+  type Counters,
+  maxOutcomes,
+  outcomePrefix,
+  type ReportedCounters,
+} from './counters.rules';
 
 export const maxOutcomeNameLength = 64;
 

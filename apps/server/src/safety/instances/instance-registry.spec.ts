@@ -1,5 +1,4 @@
-import { InstanceRegistry } from './instance-registry';
-import type { InstanceStream } from './instance-registry';
+import { InstanceRegistry, type InstanceStream } from './instance-registry';
 import { identityOf } from './instance';
 import { mergeInstances } from './merge-instances.rules';
 

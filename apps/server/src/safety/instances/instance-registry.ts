@@ -1,10 +1,8 @@
-import { PermittedConfigs } from '../../access/projects/api-key-grant';
-import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
+import { type ApiKeyGrant, PermittedConfigs } from '../../access/projects/api-key-grant';
 import { groupBy } from '../../common/group-by';
 import type { WatchedKeys } from '../../delivery/read/watch/event-frames';
 import type { Counters } from './counters.rules';
-import { identityKeyOf } from './instance';
-import type { FallbackProblem, InstanceIdentity, SeenInstance } from './instance';
+import { type FallbackProblem, identityKeyOf, type InstanceIdentity, type SeenInstance } from './instance';
 import { doesWork, isLongRunning } from './process-kinds.rules';
 
 /** An instance's watch stream. */

@@ -13,13 +13,11 @@ import {
   ValidateBy,
 } from 'class-validator';
 import { ApiKeyDto } from '../../access/projects/projects.dto';
-import { BooleanStringProperty } from '../../common/http/validation/boolean-string';
-import type { BooleanString } from '../../common/http/validation/boolean-string';
+import { type BooleanString, BooleanStringProperty } from '../../common/http/validation/boolean-string';
 import { AppRestartsDto, ExpectedRestartDto } from './app-restarts.dto';
 import { AppLocationDto } from './consumer.dto';
 import { CountersDto, findPeriodProblem } from './counters.dto';
-import { failureKinds, fallbackProblems, maxNameLength } from './instance';
-import type { FallbackProblem, ValueFailure } from './instance';
+import { failureKinds, type FallbackProblem, fallbackProblems, maxNameLength, type ValueFailure } from './instance';
 import { ServiceProperty, ServiceReportDto } from './service-report.dto';
 
 const maxProblemLength = 200;

@@ -1,25 +1,26 @@
 import { memberId } from '@config-guardian/raft-node';
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { reject } from '../../common/problems/rejected';
 import { Readiness } from '../../common/readiness';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
-import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
-import { defaultKeyName } from '../../access/projects/api-key-grant';
+import { type ApiKeyGrant, defaultKeyName } from '../../access/projects/api-key-grant';
 import { projectLastUsedOn } from '../../access/projects/api-key-use.rules';
 import { ApiKeys } from '../../access/projects/api-keys';
 import { requireProject } from '../../access/projects/project.rules';
 import { ApiKeyUsage } from '../../delivery/read/api-key-usage';
 import { WatchStreams } from '../../delivery/read/watch/watch-streams';
 import type { AppRestartsDto, ExpectedRestartDto } from './app-restarts.dto';
-import { mergeConnections, toNodeConnections } from './connections.rules';
-import type { ApiKeyUse, ListedInstance, NodeConnections } from './connections.rules';
-import { toOwnerView } from './consumer-instances.rules';
-import type { ConsumerInstances } from './consumer-instances.rules';
-import { findConsumers } from './consumers.rules';
-import type { Consumer } from './consumers.rules';
+import {
+  type ApiKeyUse,
+  type ListedInstance,
+  mergeConnections,
+  type NodeConnections,
+  toNodeConnections,
+} from './connections.rules';
+import { type ConsumerInstances, toOwnerView } from './consumer-instances.rules';
+import { type Consumer, findConsumers } from './consumers.rules';
 import type { Counters } from './counters.rules';
 import { DepartedReplicas } from './departed-replicas';
 import {
@@ -27,21 +28,19 @@ import {
   handlesSigtermOf,
   identityKeyOf,
   identityOf,
+  type InstanceIdentity,
   parseName,
   sdkOf,
+  type SeenInstance,
   takesTurnsOf,
+  type ValueFailure,
 } from './instance';
-import type { InstanceIdentity, SeenInstance, ValueFailure } from './instance';
-import { InstanceRegistry } from './instance-registry';
-import type { InstanceStream, LimitedWatchers } from './instance-registry';
+import { InstanceRegistry, type InstanceStream, type LimitedWatchers } from './instance-registry';
 import type { ConnectionsDto, InstanceDto, InstancesDto } from './instances.dto';
 import type { ServiceReport } from './loads.rules';
-import { mergeInstances } from './merge-instances.rules';
-import type { InstanceAtNode } from './merge-instances.rules';
-import { findPendingRestarts } from './pending-restarts.rules';
-import type { PendingRestarts } from './pending-restarts.rules';
-import { findReceivers, indexWatchedConfigs } from './receivers.rules';
-import type { Audience } from './receivers.rules';
+import { type InstanceAtNode, mergeInstances } from './merge-instances.rules';
+import { findPendingRestarts, type PendingRestarts } from './pending-restarts.rules';
+import { type Audience, findReceivers, indexWatchedConfigs } from './receivers.rules';
 import { StoppedNodes } from './stopped-nodes';
 
 /** An instance's report of the index that it has applied. */

@@ -1,5 +1,4 @@
-import { mergeLoads, recordLoad } from './loads.rules';
-import type { Load } from './loads.rules';
+import { type Load, mergeLoads, recordLoad } from './loads.rules';
 
 type Report = readonly [arrivesAt: number, index: number, serviceUptimeMs: number, stopAgeMs?: number];
 

@@ -1,7 +1,6 @@
 // Merges the nodes' lists of instances into one. Each entry is one node's view of one process (see `SeenInstance` in
 // instance.ts). Several nodes can know a process, for example after it has reconnected.
-import { identityKeyOf } from './instance';
-import type { SeenInstance } from './instance';
+import { identityKeyOf, type SeenInstance } from './instance';
 
 export interface InstanceAtNode extends SeenInstance {
   readonly node: string;

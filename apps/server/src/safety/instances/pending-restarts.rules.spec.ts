@@ -1,5 +1,4 @@
-import { findPendingRestarts } from './pending-restarts.rules';
-import type { FollowingProcess } from './pending-restarts.rules';
+import { findPendingRestarts, type FollowingProcess } from './pending-restarts.rules';
 import { doesWork } from './process-kinds.rules';
 
 const aProcess = (fields: Partial<FollowingProcess>): FollowingProcess => ({

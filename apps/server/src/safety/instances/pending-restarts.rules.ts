@@ -2,8 +2,7 @@
 // it read only at startup, and whose value has changed since. An instance can have several processes, such as web
 // workers and a cron job.
 import { groupBy } from '../../common/group-by';
-import { instanceKeyOf } from './instance';
-import type { SeenInstance } from './instance';
+import { instanceKeyOf, type SeenInstance } from './instance';
 import type { PendingRestartDto } from './instances.dto';
 
 export interface ReportingProcess {

@@ -1,7 +1,6 @@
 // Distinguishes a service from a process that runs briefly on the same instance, such as a cron job or a script. Such a
 // process reads a change when it starts, but that does not show that the service uses the change.
-import { outcomePrefix } from './counters.rules';
-import type { Counters } from './counters.rules';
+import { type Counters, outcomePrefix } from './counters.rules';
 
 /** A process counts as starting for this long. The SDKs treat the reads in this time as reads at startup. */
 export const startupMs = 60_000;

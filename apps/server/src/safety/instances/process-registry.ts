@@ -1,8 +1,6 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import type { IncomingHttpHeaders } from 'node:http';
-import { PermittedConfigs } from '../../access/projects/api-key-grant';
-import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
+import { type ApiKeyGrant, PermittedConfigs } from '../../access/projects/api-key-grant';
 import type { WatchedKeys } from '../../delivery/read/watch/event-frames';
 import type { WatchStream } from '../../delivery/read/watch/watch-stream';
 import { WatchStreams } from '../../delivery/read/watch/watch-streams';
@@ -13,15 +11,14 @@ import {
   hasUnusableMetrics,
   identityKeyOf,
   identityOf,
+  type InstanceIdentity,
   isAgentOf,
   parseName,
   takesTurnsOf,
+  type ValueFailure,
 } from './instance';
-import type { InstanceIdentity, ValueFailure } from './instance';
-import { InstancesService } from './instances.service';
-import type { AppliedReport } from './instances.service';
-import { recordLoad } from './loads.rules';
-import type { Load, ServiceReport } from './loads.rules';
+import { type AppliedReport, InstancesService } from './instances.service';
+import { type Load, recordLoad, type ServiceReport } from './loads.rules';
 
 /** A process's stream on this node. */
 export interface Follower extends InstanceIdentity {

@@ -1,6 +1,5 @@
 import { PermittedConfigs } from '../../access/projects/api-key-grant';
-import { identityKeyOf } from './instance';
-import type { InstanceIdentity, SeenInstance } from './instance';
+import { identityKeyOf, type InstanceIdentity, type SeenInstance } from './instance';
 import type { LimitedWatchers } from './instance-registry';
 
 /** A running process that gets the changes of a project. */

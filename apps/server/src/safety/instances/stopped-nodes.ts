@@ -1,5 +1,4 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { warmUpMs } from './instance-registry';
 

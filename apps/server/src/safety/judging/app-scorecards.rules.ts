@@ -6,8 +6,7 @@
 // repays it. See scorecard.rules.ts.
 import type { Sample } from './debt.rules';
 import { groupsOf, isInScope, wholeApp } from './groups.rules';
-import { openScorecard, stepScorecard } from './scorecard.rules';
-import type { Scorecard, ScorecardStep } from './scorecard.rules';
+import { openScorecard, type Scorecard, type ScorecardStep, stepScorecard } from './scorecard.rules';
 import type { AppFacts } from './trial.rules';
 import { signalsIn } from './work.rules';
 

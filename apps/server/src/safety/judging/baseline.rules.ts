@@ -5,8 +5,7 @@
 // - each process's own counts from the ten minutes before it became a holder or control. That may be in a later stage
 //   of a rollout, when other processes already have the change.
 import type { Count } from '../instances/counters.rules';
-import { isFailureSignal } from './signals.rules';
-import type { SignalBaseline, Work } from './signals.rules';
+import { isFailureSignal, type SignalBaseline, type Work } from './signals.rules';
 import type { AppBaseline } from './trial.rules';
 
 /** Fewer events give no usable mean or rate. */

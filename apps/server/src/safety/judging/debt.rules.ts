@@ -7,11 +7,9 @@
 // (`scale`).
 // Holders are the processes that have the change, and controls are those that are compared with them. DESIGN.md in this
 // folder has the reason for every constant.
-import { addCounts, noCount } from '../instances/counters.rules';
-import type { Count, Counters } from '../instances/counters.rules';
+import { addCounts, type Count, type Counters, noCount } from '../instances/counters.rules';
 import { baselineOf } from './baseline.rules';
-import { kindOf, signalRules } from './signals.rules';
-import type { Score } from './signals.rules';
+import { kindOf, type Score, signalRules } from './signals.rules';
 import type { AppBaseline } from './trial.rules';
 import { sumWork } from './work.rules';
 

@@ -1,8 +1,7 @@
 // Measures how often the processes of an app ended before a change, so that the change is not blamed for it.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { groupBy } from '../../common/group-by';
-import { youthMs } from './process.rules';
-import type { Process } from './process.rules';
+import { type Process, youthMs } from './process.rules';
 import type { AppFacts } from './trial.rules';
 
 export const hourMs = 3_600_000;

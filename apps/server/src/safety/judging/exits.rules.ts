@@ -8,10 +8,8 @@
 // Times are epoch milliseconds on the leader's clock.
 import { listNames } from '../../common/problems/list-names';
 import { earlyLossMs, replacementMs } from './losses.rules';
-import { instancesOf } from './process.rules';
-import type { ObservedProcess } from './process.rules';
-import { scaleToStage } from './trial.rules';
-import type { AppView, Finding } from './trial.rules';
+import { instancesOf, type ObservedProcess } from './process.rules';
+import { type AppView, type Finding, scaleToStage } from './trial.rules';
 
 /** A process that is younger than this when it receives the change may be a cron job, which exits once it is done. */
 const establishedMs = 120_000;

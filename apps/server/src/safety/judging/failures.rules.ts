@@ -14,16 +14,14 @@
 // An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
 // `scaleToStage` shortens a period if the stage lasts under ten minutes.
 // Times are epoch milliseconds on the leader's clock.
-import { noCount } from '../instances/counters.rules';
-import type { Count } from '../instances/counters.rules';
+import { type Count, noCount } from '../instances/counters.rules';
 import { earlierShareOf, failingShare, healthyShare, wasAppHealthy, wasFailingBefore } from './baseline.rules';
 import { suspiciousDebt } from './debt.rules';
 import { findIsolatedFailure } from './outlier.rules';
 import { isCurrentHolder, isPending, reportOf } from './process.rules';
 import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
 import { kindOf, signalRules } from './signals.rules';
-import { scaleToStage } from './trial.rules';
-import type { AppBaseline, AppView, Finding } from './trial.rules';
+import { type AppBaseline, type AppView, type Finding, scaleToStage } from './trial.rules';
 import { sumWork } from './work.rules';
 
 const minute = 60_000;

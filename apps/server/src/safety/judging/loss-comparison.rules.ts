@@ -13,12 +13,9 @@
 import { listNames } from '../../common/problems/list-names';
 import { hourMs } from './earlier-ends.rules';
 import { describeScope, groupsOf, isInScope, wholeApp } from './groups.rules';
-import { goodbyeAdvice, lossMemoryMs, overdueMs } from './losses.rules';
-import type { Loss } from './losses.rules';
-import { heardAtOf, instancesOf, isLive, reportsHealth, youthMs } from './process.rules';
-import type { ObservedProcess } from './process.rules';
-import { scaleToStage } from './trial.rules';
-import type { AppView, Finding } from './trial.rules';
+import { goodbyeAdvice, type Loss, lossMemoryMs, overdueMs } from './losses.rules';
+import { heardAtOf, instancesOf, isLive, type ObservedProcess, reportsHealth, youthMs } from './process.rules';
+import { type AppView, type Finding, scaleToStage } from './trial.rules';
 
 /** The holders may have this multiple of the usual losses. */
 const toleratedFactor = 2;

@@ -17,10 +17,18 @@
 // - It is live if it is connected and reports, and has not dropped the change.
 import { groupBy } from '../../common/group-by';
 import { isLongRunning } from '../instances/process-kinds.rules';
-import { hasDropped, hasEndedCleanly, heardAtOf, isLive, isSilent, reportsHealth, youthMs } from './process.rules';
-import type { ObservedProcess, Process } from './process.rules';
-import { scaleToStage } from './trial.rules';
-import type { AppView } from './trial.rules';
+import {
+  hasDropped,
+  hasEndedCleanly,
+  heardAtOf,
+  isLive,
+  isSilent,
+  type ObservedProcess,
+  type Process,
+  reportsHealth,
+  youthMs,
+} from './process.rules';
+import { type AppView, scaleToStage } from './trial.rules';
 
 export interface Loss {
   readonly instance: string;

@@ -15,11 +15,9 @@
 // its `episode` describes that period (see scorecard.rules.ts). All times are on the leader's clock, as `view.now` is.
 import { suspiciousDebt } from './debt.rules';
 import { isInScope } from './groups.rules';
-import { isLive, isPending } from './process.rules';
-import type { ObservedProcess } from './process.rules';
+import { isLive, isPending, type ObservedProcess } from './process.rules';
 import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
-import { scaleToStage } from './trial.rules';
-import type { AppView } from './trial.rules';
+import { type AppView, scaleToStage } from './trial.rules';
 
 /** How long a holder must work with the change before a failure can be its own fault. */
 const goodStartMs = 180_000;

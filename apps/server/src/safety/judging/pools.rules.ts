@@ -6,8 +6,15 @@
 // process.rules.ts defines the roles and states of a process. A holder is a process that has the change.
 // Times are only compared with each other, so any clock will do if all processes in a call are on the same one.
 import { groupBy } from '../../common/group-by';
-import { isPending, processKeyOf, reportOf, reportsHealth } from './process.rules';
-import type { HealthReport, ObservedProcess, Process } from './process.rules';
+import {
+  type HealthReport,
+  isPending,
+  type ObservedProcess,
+  type Process,
+  processKeyOf,
+  reportOf,
+  reportsHealth,
+} from './process.rules';
 
 const poolKeyOf = ({ app, instance, pool }: Process): string => JSON.stringify([app, instance, pool]);
 

@@ -9,18 +9,19 @@
 // repays it. For example, a total outage adds 5 in each step of 5 s:
 // - after one step, the debt is 5 (`suspiciousDebt`), and the change cannot be called harmless;
 // - after four, it is 20 (`failingDebt`), and failures.rules.ts starts the wait after which it blames the change.
-import { addCounts, noCount } from '../instances/counters.rules';
-import type { Count } from '../instances/counters.rules';
+import { addCounts, type Count, noCount } from '../instances/counters.rules';
 import {
+  type Balance,
   debtPerSecondOf,
   emptyBalance,
   failingDebt,
   maxDebt,
+  type Rating,
+  type Sample,
   scoreSamples,
   stepBalance,
   suspiciousDebt,
 } from './debt.rules';
-import type { Balance, Rating, Sample } from './debt.rules';
 import { nothingRequired } from './signals.rules';
 import type { AppBaseline } from './trial.rules';
 

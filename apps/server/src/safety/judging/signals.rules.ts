@@ -6,8 +6,7 @@
 // A signal scores the work of the processes with a change (holders), or of those without it (controls), against their
 // behavior before the change (the baseline). debt.rules.ts adds up the shortfalls over time.
 // DESIGN.md has the reason for every constant.
-import { outcomePrefix } from '../instances/counters.rules';
-import type { builtInSignals, Count } from '../instances/counters.rules';
+import { type builtInSignals, type Count, outcomePrefix } from '../instances/counters.rules';
 
 export type SignalKind = (typeof builtInSignals)[number] | 'outcomes';
 

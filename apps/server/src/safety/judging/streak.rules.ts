@@ -7,11 +7,9 @@
 //
 // An event is one unit of a signal, such as a response. A `Count` has `all` events, and the `bad` ones among them.
 // A baseline is a signal's level before the change.
-import { noCounters, subtract } from '../instances/counters.rules';
-import type { Count, Counters } from '../instances/counters.rules';
+import { type Count, type Counters, noCounters, subtract } from '../instances/counters.rules';
 import { baselineOf } from './baseline.rules';
-import { kindOf, signalRules } from './signals.rules';
-import type { SignalBaseline } from './signals.rules';
+import { kindOf, type SignalBaseline, signalRules } from './signals.rules';
 import type { AppBaseline } from './trial.rules';
 import { countSuccesses, noWork, sumWork } from './work.rules';
 

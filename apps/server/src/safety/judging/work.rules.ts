@@ -2,10 +2,8 @@
 //   { seconds: 5, counts: { responses: { all: 100, bad: 2 }, 'outcomes:send-mail': { all: 3, bad: 0 } } }
 // `all` counts events, and `bad` the failed ones. An outcome is a kind of job that a service counts under a name of its
 // choice, here `send-mail`. signals.rules.ts defines the signals.
-import { builtInSignals, maxOutcomes } from '../instances/counters.rules';
-import type { Counters } from '../instances/counters.rules';
-import { isResponsesOrOutcomes, kindOf } from './signals.rules';
-import type { Work } from './signals.rules';
+import { builtInSignals, type Counters, maxOutcomes } from '../instances/counters.rules';
+import { isResponsesOrOutcomes, kindOf, type Work } from './signals.rules';
 
 export const noWork: Work = { all: 0, bad: 0, seconds: 0 };
 

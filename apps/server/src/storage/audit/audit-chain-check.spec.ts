@@ -1,8 +1,12 @@
-import type { AuditHead, UnchainedAuditRecord } from '../consensus/hashes/audit-chain';
-import { auditHash, chainAuditRecord, firstAuditHead } from '../consensus/hashes/audit-chain';
+import {
+  auditHash,
+  type AuditHead,
+  chainAuditRecord,
+  firstAuditHead,
+  type UnchainedAuditRecord,
+} from '../consensus/hashes/audit-chain';
 import type { AuditRecordEntity } from '../consensus/tables/audit-record.entity';
-import type { BrokenLink } from './audit-chain-check';
-import { AuditChainCheck } from './audit-chain-check';
+import { AuditChainCheck, type BrokenLink } from './audit-chain-check';
 
 const unchainedRecord = (index: number): UnchainedAuditRecord => ({
   index,

@@ -1,6 +1,5 @@
-import type { AuditHead } from '../consensus/hashes/audit-chain';
 import type { HashedHistory } from '../consensus/hashes/hashed-history';
-import { auditHash, firstAuditHead } from '../consensus/hashes/audit-chain';
+import { auditHash, type AuditHead, firstAuditHead } from '../consensus/hashes/audit-chain';
 import type { AuditRecordEntity } from '../consensus/tables/audit-record.entity';
 
 export interface BrokenLink {

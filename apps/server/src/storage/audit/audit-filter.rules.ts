@@ -1,6 +1,5 @@
 import { reject } from '../../common/problems/rejected';
-import type { CommandDefinition } from '../consensus/command';
-import { commandName } from '../consensus/command';
+import { type CommandDefinition, commandName } from '../consensus/command';
 import { auditCategories } from './audit-categories';
 import type { AuditQuery } from './audit.dto';
 import type { Instant } from './rfc3339';

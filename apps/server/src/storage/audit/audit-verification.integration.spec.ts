@@ -1,8 +1,12 @@
 import 'reflect-metadata';
 import type { DataSource } from 'typeorm';
 import { eventually } from '../../../../../test/support/common/eventually';
-import type { StoredAuditLog } from '../../../../../test/support/storage/stored-audit-log';
-import { aStoredAuditLog, lastRecordIndex, recordAt } from '../../../../../test/support/storage/stored-audit-log';
+import {
+  aStoredAuditLog,
+  lastRecordIndex,
+  recordAt,
+  type StoredAuditLog,
+} from '../../../../../test/support/storage/stored-audit-log';
 import { Deadline } from '../../common/deadline';
 import { Rejected } from '../../common/problems/rejected';
 import { chainAuditRecord } from '../consensus/hashes/audit-chain';

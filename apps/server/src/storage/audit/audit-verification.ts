@@ -10,8 +10,7 @@ import { AuditRecordEntity } from '../consensus/tables/audit-record.entity';
 import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import { layoutOf, rowReader, selectList } from '../database/table-layout';
-import type { BrokenLink } from './audit-chain-check';
-import { AuditChainCheck } from './audit-chain-check';
+import { AuditChainCheck, type BrokenLink } from './audit-chain-check';
 import type { AuditVerificationDto } from './audit.dto';
 
 /** Hashing a chunk takes a few milliseconds. Other requests run between chunks. */

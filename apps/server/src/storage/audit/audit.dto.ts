@@ -3,8 +3,7 @@ import { IsIn, IsOptional } from 'class-validator';
 import { PageQuery } from '../../common/http/pagination/page';
 import { IsStringUpTo } from '../../common/http/validation/bounds';
 import { IsFlag } from '../../common/http/validation/is-flag';
-import type { AuditCategory } from './audit-categories';
-import { auditCategories } from './audit-categories';
+import { auditCategories, type AuditCategory } from './audit-categories';
 import { IsTimestamp } from './is-timestamp';
 
 export class AuditQuery extends PageQuery {

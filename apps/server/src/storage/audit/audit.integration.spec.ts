@@ -1,6 +1,10 @@
 import 'reflect-metadata';
-import type { StoredAuditLog } from '../../../../../test/support/storage/stored-audit-log';
-import { aStoredAuditLog, lastRecordIndex, recordAt } from '../../../../../test/support/storage/stored-audit-log';
+import {
+  aStoredAuditLog,
+  lastRecordIndex,
+  recordAt,
+  type StoredAuditLog,
+} from '../../../../../test/support/storage/stored-audit-log';
 import { Deadline } from '../../common/deadline';
 import type { RequestContext } from '../../common/http/request-context';
 import type { Settings } from '../../common/settings/settings';

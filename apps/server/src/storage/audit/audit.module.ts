@@ -1,10 +1,8 @@
-import type { DynamicModule } from '@nestjs/common';
-import { Module } from '@nestjs/common';
+import { type DynamicModule, Module } from '@nestjs/common';
 import { AuditVerification } from './audit-verification';
 import { AuditController } from './audit.controller';
 import { AuditService } from './audit.service';
-import type { ConfigAuditSource } from './config-audit-source';
-import { CONFIG_AUDIT_SOURCE } from './config-audit-source';
+import { CONFIG_AUDIT_SOURCE, type ConfigAuditSource } from './config-audit-source';
 
 @Module({})
 export class AuditModule {

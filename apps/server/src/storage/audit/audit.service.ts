@@ -1,11 +1,16 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { In, LessThanOrEqual, MoreThanOrEqual } from 'typeorm';
-import type { EntityManager, FindOptionsOrder, FindOptionsWhere, Repository } from 'typeorm';
+import {
+  type EntityManager,
+  type FindOptionsOrder,
+  type FindOptionsWhere,
+  In,
+  LessThanOrEqual,
+  MoreThanOrEqual,
+  type Repository,
+} from 'typeorm';
 import { groupBy } from '../../common/group-by';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
-import type { Page } from '../../common/http/pagination/page';
-import { decodeCursor, rejectCursor, toPage } from '../../common/http/pagination/page';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
+import { decodeCursor, type Page, rejectCursor, toPage } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { AuditRecordEntity } from '../consensus/tables/audit-record.entity';
@@ -21,8 +26,7 @@ import {
 } from './audit-filter.rules';
 import type { AuditDto, AuditQuery } from './audit.dto';
 import { auditReader } from './audit.permissions';
-import type { ConfigAuditSource } from './config-audit-source';
-import { CONFIG_AUDIT_SOURCE } from './config-audit-source';
+import { CONFIG_AUDIT_SOURCE, type ConfigAuditSource } from './config-audit-source';
 import { toAuditDto, withFormerNames } from './audit-record.presenter';
 import { toConsumerRecord } from './consumer-record';
 import { type KnownProjects, KnownProjectsCache } from './known-projects';

@@ -3,11 +3,9 @@ import type { CommandRegistry } from '../consensus/command.registry';
 import type { ConsensusService } from '../consensus/consensus.service';
 import type { History } from '../consensus/history';
 import { expandCommandFilter } from './audit-filter.rules';
-import type { ProductionScope } from './production-search';
-import { toProductionScope } from './production-search';
+import { type ProductionScope, toProductionScope } from './production-search';
 import { ProjectDirectory } from './project-directory';
-import type { ProjectPair } from './project-history';
-import { findProjectsVersion, loadProjectHistory } from './project-history';
+import { findProjectsVersion, loadProjectHistory, type ProjectPair } from './project-history';
 
 /** All projects that exist or have existed. Only readers of the whole audit log may learn of them. */
 export interface KnownProjects {

@@ -1,7 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { Caller } from '../../common/caller';
-import type { IndexBounds, RecordList } from '../consensus/record-lists';
-import { newestInCombinations } from '../consensus/record-lists';
+import { type IndexBounds, newestInCombinations, type RecordList } from '../consensus/record-lists';
 import type { HashedHistory } from '../consensus/hashes/hashed-history';
 import type { StateView } from '../consensus/state/state';
 import type { ConfigAuditSource } from './config-audit-source';

@@ -1,8 +1,13 @@
 import type { Type } from '@nestjs/common';
 import type { Caller, ExclusiveScope } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
-import type { CommandDefinition, Permission, PermissionRule, PermissionSubject } from './command';
-import { commandName } from './command';
+import {
+  type CommandDefinition,
+  commandName,
+  type Permission,
+  type PermissionRule,
+  type PermissionSubject,
+} from './command';
 import { consensusFeature } from './consensus.feature';
 import type { EncryptedColumn } from './encrypted-column';
 import type { HashedHistory } from './hashes/hashed-history';

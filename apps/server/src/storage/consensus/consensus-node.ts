@@ -1,7 +1,12 @@
-import type { CommittedEntry, LogConsumer, ReplicatedLog, StateSnapshots } from '@config-guardian/raft-node';
-import { LogError, Watermark } from '@config-guardian/raft-node';
-import { Inject, Injectable } from '@nestjs/common';
-import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
+import {
+  type CommittedEntry,
+  type LogConsumer,
+  LogError,
+  type ReplicatedLog,
+  type StateSnapshots,
+  Watermark,
+} from '@config-guardian/raft-node';
+import { Inject, Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
@@ -11,8 +16,7 @@ import { InvalidSettingError } from '../../common/settings/setting';
 import { NodeDatabase } from '../database/node-database';
 import { explainStartupOutage } from '../database/open-database';
 import { CommandRegistry } from './command.registry';
-import { CONSENSUS_OPTIONS } from './consensus.options';
-import type { ConsensusOptions } from './consensus.options';
+import { CONSENSUS_OPTIONS, type ConsensusOptions } from './consensus.options';
 import { DomainEvents } from './domain-events';
 import { HashCheckpoints } from './hashes/hash-checkpoints';
 import { LeaderTasks } from './leader-tasks';

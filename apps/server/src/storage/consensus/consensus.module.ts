@@ -1,11 +1,9 @@
-import { Global, Module } from '@nestjs/common';
-import type { DynamicModule } from '@nestjs/common';
+import { type DynamicModule, Global, Module } from '@nestjs/common';
 import { Readiness } from '../../common/readiness';
 import { NodeDatabase } from '../database/node-database';
 import { CommandRegistry } from './command.registry';
 import { ConsensusNode } from './consensus-node';
-import { CONSENSUS_OPTIONS } from './consensus.options';
-import type { ConsensusOptions } from './consensus.options';
+import { CONSENSUS_OPTIONS, type ConsensusOptions } from './consensus.options';
 import { ConsensusService } from './consensus.service';
 import { DomainEvents } from './domain-events';
 import { History } from './history';

@@ -1,5 +1,4 @@
-import { LogError, allocateProposal } from '@config-guardian/raft-node';
-import type { LogStatus } from '@config-guardian/raft-node';
+import { allocateProposal, LogError, type LogStatus } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
@@ -8,18 +7,20 @@ import { Deadline, beforeDeadline } from '../../common/deadline';
 import type { ReadConsistency, RequestContext, RequestIdentity } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { inSpan, tracing } from '../../common/tracing';
-import { selectCommandVersion } from './command';
-import type { CommandDefinition, CommandResult, Permission, PermissionSubject } from './command';
+import {
+  type CommandDefinition,
+  type CommandResult,
+  type Permission,
+  type PermissionSubject,
+  selectCommandVersion,
+} from './command';
 import { belowFloorReason, ConsensusNode } from './consensus-node';
-import { CONSENSUS_OPTIONS } from './consensus.options';
-import type { ConsensusOptions } from './consensus.options';
-import { serializeEnvelope } from './envelope';
-import type { Envelope } from './envelope';
+import { CONSENSUS_OPTIONS, type ConsensusOptions } from './consensus.options';
+import { type Envelope, serializeEnvelope } from './envelope';
 import { observeBarrier } from './observation/observed-barrier';
 import type { StoredOutcome, Outcome } from './outcome-window';
 import { requireStorable } from './persister/storable';
-import { StateBudget, stateBudgetOf } from './state-budget';
-import type { BudgetTerms } from './state-budget';
+import { type BudgetTerms, StateBudget, stateBudgetOf } from './state-budget';
 import type { AppliedEntry } from './state-machine';
 import { budgetedGrowth } from './state/row-size';
 import type { StateView } from './state/state';

@@ -1,11 +1,8 @@
-import type { LogStatus } from '@config-guardian/raft-node';
 import { eventually } from '../../../../../test/support/common/eventually';
 import { Deadline } from '../../common/deadline';
-import type { ReadConsistency } from '../../common/http/request-context';
-import { linearizable } from '../../common/http/request-context';
-import { Watermark } from '@config-guardian/raft-node';
-import type { BarrierLog } from './read-barrier';
-import { ReadBarrier } from './read-barrier';
+import { linearizable, type ReadConsistency } from '../../common/http/request-context';
+import { type LogStatus, Watermark } from '@config-guardian/raft-node';
+import { type BarrierLog, ReadBarrier } from './read-barrier';
 
 interface Round {
   confirm(index: number): void;

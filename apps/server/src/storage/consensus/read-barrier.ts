@@ -1,8 +1,7 @@
 import type { LogStatus, Watermark } from '@config-guardian/raft-node';
 import { setTimeout as delay } from 'node:timers/promises';
 import { reject } from '../../common/problems/rejected';
-import type { Deadline } from '../../common/deadline';
-import { beforeDeadline } from '../../common/deadline';
+import { beforeDeadline, type Deadline } from '../../common/deadline';
 import type { ReadConsistency } from '../../common/http/request-context';
 
 /** The part of the log that the barrier uses. */

@@ -1,6 +1,5 @@
 import type { ProblemCode } from '../../common/problems/problems';
-import { reject } from '../../common/problems/rejected';
-import type { RejectionDetail } from '../../common/problems/rejected';
+import { reject, type RejectionDetail } from '../../common/problems/rejected';
 import { anyone, defineCommand } from './command';
 
 export interface RecordRejection {

@@ -1,8 +1,7 @@
 import type { DatabaseSession } from '../database/database-session';
 import { DatabaseError } from '../database/open-database';
 import { quote } from '../database/table-layout';
-import type { NodeIdentity } from './persister/meta';
-import { insertMetaRow } from './persister/meta';
+import { insertMetaRow, type NodeIdentity } from './persister/meta';
 import type { RaftMetaEntity } from './tables/raft-meta.entity';
 import type { StateMachine } from './state-machine';
 import type { TableDefinition } from './state/table-definition';

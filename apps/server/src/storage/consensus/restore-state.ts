@@ -5,11 +5,15 @@ import { DatabaseError } from '../database/open-database';
 import type { CommandRegistry } from './command.registry';
 import { forceDurable } from './persister/batch';
 import type { CommandOutcomeEntity } from './tables/command-outcome.entity';
-import type { NodeIdentity } from './persister/meta';
-import { readAppliedIndex } from './persister/meta';
+import { type NodeIdentity, readAppliedIndex } from './persister/meta';
 import type { RaftMetaEntity } from './tables/raft-meta.entity';
-import { claimEmptyDatabase, requireSameOwner, requireLogReaches, requireNoGapBeforeLog } from './restore-state.checks';
-import type { LogRange } from './restore-state.checks';
+import {
+  claimEmptyDatabase,
+  type LogRange,
+  requireLogReaches,
+  requireNoGapBeforeLog,
+  requireSameOwner,
+} from './restore-state.checks';
 import { StateMachine } from './state-machine';
 import { outcomesInWindow } from './outcome-window';
 import { forEachChunk, positionOf, readMeta } from './stored-rows';

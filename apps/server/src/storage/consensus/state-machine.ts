@@ -1,21 +1,15 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
 import { hasAllowedCredential, rejectApiToken } from '../../common/caller';
 import { Rejected } from '../../common/problems/rejected';
-import type { UnchainedAuditRecord } from './hashes/audit-chain';
-import { auditRecords, chainAuditRecord, firstAuditHead } from './hashes/audit-chain';
-import type { ApplyContext, CommandDefinition, CommandResult } from './command';
-import { commandName } from './command';
+import { auditRecords, chainAuditRecord, firstAuditHead, type UnchainedAuditRecord } from './hashes/audit-chain';
+import { type ApplyContext, type CommandDefinition, commandName, type CommandResult } from './command';
 import type { CommandRegistry } from './command.registry';
 import type { Published } from './domain-event';
-import type { Envelope } from './envelope';
-import { decodeEnvelope } from './envelope';
-import type { Outcome } from './outcome-window';
-import { commandOutcomes, OutcomeWindow } from './outcome-window';
-import type { RowChange } from './state/transaction';
-import { Transaction } from './state/transaction';
+import { decodeEnvelope, type Envelope } from './envelope';
+import { commandOutcomes, type Outcome, OutcomeWindow } from './outcome-window';
+import { type RowChange, Transaction } from './state/transaction';
 import { State } from './state/state';
-import type { StatePosition } from './hashes/state-hash';
-import { stateHash } from './hashes/state-hash';
+import { stateHash, type StatePosition } from './hashes/state-hash';
 
 export type { StatePosition } from './hashes/state-hash';
 

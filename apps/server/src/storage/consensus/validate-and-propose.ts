@@ -1,6 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { linearizable } from '../../common/http/request-context';
-import type { RequestContext } from '../../common/http/request-context';
+import { linearizable, type RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import type { CommandDefinition, CommandResult } from './command';
 import type { ConsensusService, Executed } from './consensus.service';

@@ -1,8 +1,7 @@
 import 'reflect-metadata';
 import type { DataSource, MigrationInterface, QueryRunner } from 'typeorm';
 import { aMigratedDatabase, openedDataSource } from '../../../../../test/support/storage/persisted-node';
-import { createTestDatabase } from '../../../../../test/support/postgres/postgres';
-import type { TestDatabase } from '../../../../../test/support/postgres/postgres';
+import { createTestDatabase, type TestDatabase } from '../../../../../test/support/postgres/postgres';
 import { migrations } from './migrations';
 
 /**

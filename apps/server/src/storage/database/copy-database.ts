@@ -1,8 +1,7 @@
 import { Client } from 'pg';
 import { DataSource } from 'typeorm';
 import { dataSourceOptions } from './data-source';
-import type { ConnectionOptions } from './embedded-postgres/postgres-database';
-import { connectionUrl } from './embedded-postgres/postgres-database';
+import { type ConnectionOptions, connectionUrl } from './embedded-postgres/postgres-database';
 import { migrations } from './migrations';
 import { DatabaseError } from './open-database';
 import { runMigrations } from './run-migrations';

@@ -1,12 +1,10 @@
 import 'reflect-metadata';
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, createServer } from 'node:net';
 import { Client } from 'pg';
 import { eventually } from '../../../../../test/support/common/eventually';
 import { freePort } from '../../../../../test/support/common/free-port';
 import { createTestDatabase } from '../../../../../test/support/postgres/postgres';
-import { createDataSource } from './data-source';
-import type { DatabaseOptions } from './data-source';
+import { createDataSource, type DatabaseOptions } from './data-source';
 import { openDatabase } from './open-database';
 
 describe('openDatabase', () => {

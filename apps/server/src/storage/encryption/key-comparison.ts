@@ -1,19 +1,28 @@
-import { Inject, Injectable } from '@nestjs/common';
-import type { OnApplicationBootstrap, OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import {
+  Inject,
+  Injectable,
+  type OnApplicationBootstrap,
+  type OnModuleDestroy,
+  type OnModuleInit,
+} from '@nestjs/common';
 import { PeerError } from '@config-guardian/raft-node';
 import { PinoLogger } from 'nestjs-pino';
 import { StringCipher } from '../../common/string-cipher';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { sharedSecrets } from '../../common/settings/shared-secrets';
 import { CommandRegistry } from '../consensus/command.registry';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { tryTransferLeadership } from '../consensus/log/leadership-transfer';
 import { PeerNetwork } from '../consensus/peers/peer-network';
-import { chooseKey, describeUnconfirmed, exclusionReason, describeMismatch } from './key-agreement.rules';
-import type { ClusterKeys, KeyReport } from './key-agreement.rules';
-import { describeUndecryptable, KeyInventory } from './key-inventory';
-import type { KeyUsage } from './key-inventory';
+import {
+  chooseKey,
+  type ClusterKeys,
+  describeMismatch,
+  describeUnconfirmed,
+  exclusionReason,
+  type KeyReport,
+} from './key-agreement.rules';
+import { describeUndecryptable, KeyInventory, type KeyUsage } from './key-inventory';
 import { Keyring } from './keyring';
 
 const keysMethod = 'cluster/keys';

@@ -1,14 +1,12 @@
 import { formatCount } from '@config-guardian/values';
 import { listNames } from '../../common/problems/list-names';
-import { kidOf } from '../../common/string-cipher';
-import type { StringCipher } from '../../common/string-cipher';
+import { kidOf, type StringCipher } from '../../common/string-cipher';
 import { TimeSlicer } from '../../common/time-slicer';
 import type { Ciphertext, EncryptedColumn } from '../consensus/encrypted-column';
 import type { StateView } from '../consensus/state/state';
 import type { Undecryptable } from './key-agreement.rules';
 import type { Keyring } from './keyring';
-import { isGeneratedKey } from './node-keys';
-import type { KeyId } from './node-keys';
+import { isGeneratedKey, type KeyId } from './node-keys';
 
 export interface KeyUsage {
   /** The number of stored values that each of this node's keys decrypts. Unused keys are omitted. */

@@ -3,10 +3,8 @@ import { reject } from '../../common/problems/rejected';
 import { StringCipher } from '../../common/string-cipher';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Ciphertext } from '../consensus/encrypted-column';
-import { chooseWithoutPeers } from './key-agreement.rules';
-import type { KeyChoice } from './key-agreement.rules';
-import { isSingleNode, keyIdOf, loadKeys } from './node-keys';
-import type { KeyId, KeySettings } from './node-keys';
+import { chooseWithoutPeers, type KeyChoice } from './key-agreement.rules';
+import { isSingleNode, type KeyId, keyIdOf, type KeySettings, loadKeys } from './node-keys';
 
 /** Encrypts and decrypts with SECRETS_KEYS. It encrypts only with a key that the other nodes also have. */
 @Injectable()

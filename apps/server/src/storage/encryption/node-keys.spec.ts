@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { kidOf } from '../../common/string-cipher';
 import { parseSettings } from '../../common/settings/settings';
 import { Keyring } from './keyring';
-import { generatedKeyPath, generateMissingKey } from './node-keys';
-import type { KeySettings } from './node-keys';
+import { generatedKeyPath, generateMissingKey, type KeySettings } from './node-keys';
 
 const configured = `a:${'k'.repeat(32)}`;
 let dataDir: string;

@@ -1,8 +1,7 @@
 import { hkdfSync, randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import type { Settings } from '../../common/settings/settings';
-import { namedSecretsFormat, parseNamedSecrets } from '../../common/settings/login-settings';
-import type { NamedSecret } from '../../common/settings/login-settings';
+import { type NamedSecret, namedSecretsFormat, parseNamedSecrets } from '../../common/settings/login-settings';
 import { readSecret, readOrCreateSecret } from '../../common/settings/secret-file';
 import { InvalidSettingError } from '../../common/settings/setting';
 

@@ -1,8 +1,6 @@
 import { once } from 'node:events';
-import type { AddressInfo, Server } from 'node:net';
-import { createServer } from 'node:net';
-import type { TLSSocket } from 'node:tls';
-import { createServer as createTlsServer } from 'node:tls';
+import { type AddressInfo, createServer, type Server } from 'node:net';
+import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import { inspect } from 'node:util';
 import { aCertificateAuthority } from '../../../../../libs/raft-node/test/test-certificates';
 import { Circuit } from '../../common/resilience/circuit';

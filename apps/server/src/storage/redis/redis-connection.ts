@@ -1,6 +1,5 @@
 import { isIP } from 'node:net';
-import { Redis } from 'ioredis';
-import type { ChainableCommander } from 'ioredis';
+import { type ChainableCommander, Redis } from 'ioredis';
 import { backoffMs, withJitter } from '@config-guardian/values';
 import type { Circuit } from '../../common/resilience/circuit';
 import { inSpan } from '../../common/tracing';

@@ -1,11 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { listKnownProjects } from '../../access/projects/deleted-project.rules';
 import { projects } from '../../access/projects/projects.table';
-import { decodeCursor, encodeCursor, toPage } from '../../common/http/pagination/page';
-import type { Page } from '../../common/http/pagination/page';
+import { decodeCursor, encodeCursor, type Page, toPage } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { ProjectDirectory } from '../../storage/audit/project-directory';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';

@@ -11,15 +11,17 @@ import { RolloutSummaryDto } from '../../safety/rollouts/api/rollouts.dto';
 import { IsFlag } from '../../common/http/validation/is-flag';
 import { PageQuery } from '../../common/http/pagination/page';
 import { nameProperty } from '../../common/http/stamped.dto';
-import { ShownChangeDto, PlainDataProperty } from '../../content/configs/history/config-revisions.dto';
+import {
+  ContentRemovedProperty,
+  PlainDataProperty,
+  ShownChangeDto,
+} from '../../content/configs/history/config-revisions.dto';
 import { keyPattern } from '../../content/configs/config.rules';
 import { UndoDto } from '../../changes/undo/undo.dto';
-import { ContentRemovedProperty } from '../../content/configs/history/config-revisions.dto';
 import type { RemovalReason } from '../../storage/database/columns';
 import { SecretDto } from '../../content/secrets/secrets.dto';
 import { IsIntBetween, IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
-import { SourceProperty } from '../../content/configs/copies/config-source.dto';
-import type { ConfigSourceDto } from '../../content/configs/copies/config-source.dto';
+import { type ConfigSourceDto, SourceProperty } from '../../content/configs/copies/config-source.dto';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const actorIdExample = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };

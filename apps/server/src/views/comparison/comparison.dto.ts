@@ -10,8 +10,7 @@ import {
   PlainDataProperty,
 } from '../../content/configs/history/config-revisions.dto';
 import { baseVersionDescription, keyProperty, versionProperty } from '../../content/configs/configs.dto';
-import { SourceProperty } from '../../content/configs/copies/config-source.dto';
-import type { ConfigSourceDto } from '../../content/configs/copies/config-source.dto';
+import { type ConfigSourceDto, SourceProperty } from '../../content/configs/copies/config-source.dto';
 import type { RemovalReason } from '../../storage/database/columns';
 import { NamedSchemaDto } from '../../content/schemas/named-schema';
 import { IsNonEmptyStringUpTo } from '../../common/http/validation/bounds';

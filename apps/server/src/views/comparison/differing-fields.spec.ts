@@ -1,8 +1,6 @@
-import { applyPatch, toPromotionItem } from '@config-guardian/values';
-import type { PatchStep } from '@config-guardian/values';
+import { applyPatch, type PatchStep, toPromotionItem } from '@config-guardian/values';
 import type { ComparedFieldDto } from './comparison.dto';
-import { listFields } from './differing-fields';
-import type { FieldSide } from './differing-fields';
+import { type FieldSide, listFields } from './differing-fields';
 
 function aSide(value: unknown, fields: Partial<FieldSide> = {}): FieldSide {
   const content = JSON.stringify(value);

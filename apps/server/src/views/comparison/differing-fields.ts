@@ -1,18 +1,18 @@
 // Lists the fields that could be promoted from the right side of a comparison (the source) to the left (the target).
 import {
   appendToken,
+  type FieldMarks,
   fieldOf,
   hasFields,
   isJsonArray,
   jsonText,
+  type MaybeJson,
   mergesByLines,
   parseContent,
   StructuralIds,
 } from '@config-guardian/values';
-import type { FieldMarks, MaybeJson } from '@config-guardian/values';
 import { defineJobs } from '../../common/threads/jobs';
-import { permanentContentOf } from '../../content/configs/permanent-content';
-import type { TemporaryContent } from '../../content/configs/permanent-content';
+import { permanentContentOf, type TemporaryContent } from '../../content/configs/permanent-content';
 import { hasConstructs, templatesIn } from '../../content/secret-values/templates';
 
 /** All contents are canonical JSON. */

@@ -6,8 +6,7 @@ import { ProjectDto, SearchProjectsQuery } from '../../access/projects/projects.
 import { NamedTeamDto } from '../../access/roles/named-team.dto';
 import { ProjectLabelDto } from '../../content/configs/copies/config-source.dto';
 import { ShareMetadataDto } from '../../content/shares/shares.dto';
-import type { Section } from './project-placement';
-import { sections } from './project-placement';
+import { type Section, sections } from './project-placement';
 
 export const maxWaitingLinks = 200;
 

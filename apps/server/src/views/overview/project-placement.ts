@@ -3,8 +3,7 @@ import type { StateView } from '../../storage/consensus/state/state';
 import { roleNames } from '../../access/roles/role.rules';
 import { roleOf } from '../../access/roles/roles.permissions';
 import type { TeamRoleEntity } from '../../access/roles/team.entity';
-import type { NamedTeam } from '../../access/roles/team.rules';
-import { nameTeams, teamIdsOf } from '../../access/roles/team.rules';
+import { type NamedTeam, nameTeams, teamIdsOf } from '../../access/roles/team.rules';
 import { teamRoles } from '../../access/roles/teams.table';
 
 /** The sections of the grouped overview, in order. */

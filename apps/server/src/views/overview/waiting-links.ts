@@ -8,8 +8,7 @@ import { configs, configShares, configTombstones } from '../../content/configs/t
 import { secretSources } from '../../content/secret-values/secrets.table';
 import { requireSecondPerson } from '../../content/shares/link-protection.rules';
 import type { StateView } from '../../storage/consensus/state/state';
-import { maxWaitingLinks } from './overview.dto';
-import type { WaitingLinkDto } from './overview.dto';
+import { maxWaitingLinks, type WaitingLinkDto } from './overview.dto';
 
 /** Lists the shared configs that are not linked yet, and whose link is up to the caller. */
 export function listWaitingLinks(state: StateView, caller: Caller): readonly WaitingLinkDto[] {

@@ -1,12 +1,16 @@
 import {
   appendToken,
   getOwnField,
+  type Inverse,
   isJsonObject,
+  type JsonObject,
   jsonText,
   leavesOf,
   maxPreviewLength,
+  type MaybeJson,
   overridesIn,
   parseStored,
+  type PatchStep,
   referencedSecretName,
   StructuralIds,
   summarizeValue,
@@ -14,7 +18,6 @@ import {
   templateText,
   textOf,
 } from '@config-guardian/values';
-import type { Inverse, JsonObject, MaybeJson, PatchStep } from '@config-guardian/values';
 import { defineJobs } from '../../common/threads/jobs';
 import { findDifferingLines } from './differing-lines';
 import type { ValueFieldDto, ValueMarkDto, ValueRowDto } from './value-table.dto';

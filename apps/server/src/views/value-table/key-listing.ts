@@ -1,7 +1,6 @@
 import type { Deadline } from '../../common/deadline';
 import { TimeSlicer } from '../../common/time-slicer';
-import { ConfigSearch } from '../../content/configs/search/config-search';
-import type { ConfigMatcher } from '../../content/configs/search/config-search';
+import { type ConfigMatcher, ConfigSearch } from '../../content/configs/search/config-search';
 import { configs } from '../../content/configs/tables/configs.table';
 import type { StateView } from '../../storage/consensus/state/state';
 import { type SortedKeys, sortNaturally } from './natural-keys';

@@ -1,14 +1,12 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Transform } from 'class-transformer';
 import { IsInt, IsOptional, Max, Min } from 'class-validator';
-import { maxPreviewLength, valueKinds } from '@config-guardian/values';
-import type { ValueSummary } from '@config-guardian/values';
+import { maxPreviewLength, valueKinds, type ValueSummary } from '@config-guardian/values';
 import { IsFlag } from '../../common/http/validation/is-flag';
 import { PageQuery } from '../../common/http/pagination/page';
 import { keyProperty, versionProperty } from '../../content/configs/configs.dto';
 import { IsStringUpTo } from '../../common/http/validation/bounds';
-import { SourceProperty } from '../../content/configs/copies/config-source.dto';
-import type { ConfigSourceDto } from '../../content/configs/copies/config-source.dto';
+import { type ConfigSourceDto, SourceProperty } from '../../content/configs/copies/config-source.dto';
 
 const exampleId = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';
 const defaultFields = 12;

@@ -7,8 +7,7 @@ import { temporaryValues } from '../../content/pending-changes/change-request.ta
 import { encodeCursor } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../common/settings/settings';
 import { TimeSlicer } from '../../common/time-slicer';
 import { sourceFieldOf } from '../../content/configs/copies/copy.rules';
 import { configs } from '../../content/configs/tables/configs.table';
@@ -20,11 +19,9 @@ import { ProjectRevisions } from '../../delivery/read/project-revisions';
 import { activeRolloutsIn } from '../../content/write-gate/rollout.rules';
 import { namedSchema } from '../../content/schemas/named-schema';
 import { tableJobs } from './compare-fields';
-import { listKeys } from './key-listing';
-import type { KeyListing } from './key-listing';
-import { MarkSources, readCell } from './mark-sources';
+import { type KeyListing, listKeys } from './key-listing';
+import { type CellState, type LoadedMarks, MarkSources, readCell } from './mark-sources';
 import { parseCursorKey } from '../../content/configs/config-list';
-import type { CellState, LoadedMarks } from './mark-sources';
 import type { ValueColumnDto, ValueRowDto, ValuesQuery, ValuesRevisionDto, ValueTableDto } from './value-table.dto';
 
 /** A page ends once it has this many characters of contents to compare. */

@@ -1,10 +1,8 @@
 import { defineCommand } from '../../storage/consensus/command';
 import { stampCreation } from '../../storage/consensus/stamp';
 import { projectRole } from '../../access/roles/roles.permissions';
-import type { WebhookRow } from '../webhook.rules';
-import { hostOf, requireBelowWebhookLimit, webhookSubject } from '../webhook.rules';
-import type { V2Settings } from '../webhook-settings.rules';
-import { applyV2Settings } from '../webhook-settings.rules';
+import { hostOf, requireBelowWebhookLimit, type WebhookRow, webhookSubject } from '../webhook.rules';
+import { applyV2Settings, type V2Settings } from '../webhook-settings.rules';
 import { webhookSenders, webhooks } from '../webhooks.table';
 
 export interface CreateWebhookV1 {

@@ -3,8 +3,7 @@ import { defineCommand } from '../../storage/consensus/command';
 import { softDelete } from '../../storage/consensus/deletions/deletion.rules';
 import { requireWebhook } from '../webhook.rules';
 import { webhooks } from '../webhooks.table';
-import type { DeleteWebhook } from './hard-delete-webhook.command';
-import { hardDeleteWebhook } from './hard-delete-webhook.command';
+import { type DeleteWebhook, hardDeleteWebhook } from './hard-delete-webhook.command';
 
 /**
  * Soft-deletes a webhook, which stops its deliveries. `restoreWebhook` can restore it for a day, after which

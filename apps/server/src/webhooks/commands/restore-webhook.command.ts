@@ -5,8 +5,7 @@ import { deletions } from '../../storage/consensus/deletions/deletions.table';
 import { stampChange } from '../../storage/consensus/stamp';
 import { projectRole } from '../../access/roles/roles.permissions';
 import { webhookRestored } from '../webhook.events';
-import type { WebhookRow } from '../webhook.rules';
-import { deliveriesOf, isPending, requireBelowWebhookLimit, webhookSubject } from '../webhook.rules';
+import { deliveriesOf, isPending, requireBelowWebhookLimit, type WebhookRow, webhookSubject } from '../webhook.rules';
 import { webhookDeliveries, webhookSenders, webhooks } from '../webhooks.table';
 
 export interface RestoreWebhook {

@@ -1,10 +1,8 @@
-import type { Precondition } from '../../common/http/precondition';
-import { checkIfMatch } from '../../common/http/precondition';
+import { checkIfMatch, type Precondition } from '../../common/http/precondition';
 import { defineCommand } from '../../storage/consensus/command';
 import { stampChange } from '../../storage/consensus/stamp';
 import { projectRole } from '../../access/roles/roles.permissions';
-import type { WebhookRow } from '../webhook.rules';
-import { requireWebhook, secretOverlapMs, webhookSubject } from '../webhook.rules';
+import { requireWebhook, secretOverlapMs, type WebhookRow, webhookSubject } from '../webhook.rules';
 import { webhookSenders, webhooks } from '../webhooks.table';
 
 export interface RotateWebhookSecret {

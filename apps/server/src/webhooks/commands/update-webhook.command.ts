@@ -1,13 +1,9 @@
-import type { Precondition } from '../../common/http/precondition';
-import { checkIfMatch } from '../../common/http/precondition';
-import type { AuditNote } from '../../storage/consensus/command';
-import { defineCommand } from '../../storage/consensus/command';
+import { checkIfMatch, type Precondition } from '../../common/http/precondition';
+import { type AuditNote, defineCommand } from '../../storage/consensus/command';
 import { stampChange } from '../../storage/consensus/stamp';
 import { projectRole } from '../../access/roles/roles.permissions';
-import type { WebhookRow } from '../webhook.rules';
-import { hostOf, requireWebhook, webhookSubject } from '../webhook.rules';
-import type { V2Settings } from '../webhook-settings.rules';
-import { applyV2Settings } from '../webhook-settings.rules';
+import { hostOf, requireWebhook, type WebhookRow, webhookSubject } from '../webhook.rules';
+import { applyV2Settings, type V2Settings } from '../webhook-settings.rules';
 import { webhookSenders, webhooks } from '../webhooks.table';
 
 /** Omitted fields are left unchanged. */

@@ -1,6 +1,5 @@
 import { PeerError } from '../../transport/transport';
-import { DatabaseRebuild } from './database-rebuild';
-import type { DatabaseRebuildOptions } from './database-rebuild';
+import { DatabaseRebuild, type DatabaseRebuildOptions } from './database-rebuild';
 
 it('tells the operator what to do if the sender offers no snapshot', async () => {
   const warnings: string[] = [];

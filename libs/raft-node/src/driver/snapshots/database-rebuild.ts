@@ -6,8 +6,7 @@ import { encodeConfiguration } from '../../entry-codec';
 import type { StateSnapshots } from '../../state-snapshots';
 import type { Transport } from '../../transport/transport';
 import { decodeManifest } from './manifest';
-import { decodeOffer } from './snapshot-offer';
-import type { OfferRequest } from './snapshot-offer';
+import { decodeOffer, type OfferRequest } from './snapshot-offer';
 import { SnapshotPull } from './snapshot-pull';
 import { removeDownloadsExcept } from './snapshot-receiver';
 

@@ -1,5 +1,4 @@
-import { checkEntry } from '@config-guardian/raft';
-import type { Snapshot } from '@config-guardian/raft';
+import { checkEntry, type Snapshot } from '@config-guardian/raft';
 
 /** Asks a member for a snapshot that includes at least `minIndex`. */
 export interface OfferRequest {

@@ -1,13 +1,10 @@
-import { mkdir, open, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { backoffMs } from '../../backoff';
 import type { Clock } from '../../clock';
 import { DiskSpaceGuard } from '../../disk/disk-space-guard';
-import type { Transport } from '../../transport/transport';
-import { PeerError } from '../../transport/transport';
-import type { Manifest, ManifestFile } from './manifest';
-import { HISTORY_FILE } from './manifest';
+import { PeerError, type Transport } from '../../transport/transport';
+import { HISTORY_FILE, type Manifest, type ManifestFile } from './manifest';
 import { decodePart, sha256Of } from './snapshot-protocol';
 
 export interface SnapshotPullOptions {

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import type { Clock } from '../../clock';
 import type { LogConsumer } from '../../replicated-log';
 import type { Transport } from '../../transport/transport';
-import type { Manifest } from './manifest';
-import { decodeManifest } from './manifest';
+import { decodeManifest, type Manifest } from './manifest';
 import type { SnapshotOutcome } from './snapshot-protocol';
 import { SnapshotPull } from './snapshot-pull';
 

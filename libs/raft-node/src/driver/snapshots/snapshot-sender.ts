@@ -6,12 +6,16 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '../../clock';
 import type { StateSnapshots } from '../../state-snapshots';
 import { PeerError } from '../../transport/transport';
-import { encodeManifest } from './manifest';
-import type { ManifestFile } from './manifest';
-import { encodeOffer } from './snapshot-offer';
-import type { OfferRequest } from './snapshot-offer';
-import type { ChunkRequest, HistoryRequest, SnapshotOutcome } from './snapshot-protocol';
-import { CHUNK_BYTES, encodePart, sha256Of } from './snapshot-protocol';
+import { encodeManifest, type ManifestFile } from './manifest';
+import { encodeOffer, type OfferRequest } from './snapshot-offer';
+import {
+  CHUNK_BYTES,
+  type ChunkRequest,
+  encodePart,
+  type HistoryRequest,
+  sha256Of,
+  type SnapshotOutcome,
+} from './snapshot-protocol';
 
 export interface SnapshotSenderOptions {
   readonly directory: string;

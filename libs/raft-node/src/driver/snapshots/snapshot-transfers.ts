@@ -1,8 +1,7 @@
 import type { MemberId, RawNode, Snapshot, SnapshotMessage } from '@config-guardian/raft';
 import type { Clock } from '../../clock';
 import type { LogConsumer } from '../../replicated-log';
-import type { Transport } from '../../transport/transport';
-import { PeerError } from '../../transport/transport';
+import { PeerError, type Transport } from '../../transport/transport';
 import type { CoreLoop } from '../core-loop';
 import type { LogCache } from '../log-cache';
 import { SnapshotSender } from './snapshot-sender';

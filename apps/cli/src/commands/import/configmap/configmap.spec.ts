@@ -1,7 +1,6 @@
 import type { JsonValue } from '@config-guardian/values';
 import { toFolderFiles } from '../folder-files';
-import type { ConfigMapOptions } from './convert-configmaps';
-import { convertConfigMaps } from './convert-configmaps';
+import { type ConfigMapOptions, convertConfigMaps } from './convert-configmaps';
 import { parseManifests } from './manifests';
 import { compareWithConfigMaps } from './verify-configmaps';
 

@@ -1,9 +1,7 @@
 import { guessType } from '@config-guardian/values/formats';
 import { isUnsafeVariable } from '../../../processes/unsafe-variables';
-import type { EarlierKeys } from '../config-keys';
-import { ConfigKeys } from '../config-keys';
-import type { DocumentForm } from '../documents';
-import { asText, recognizeDocument } from '../documents';
+import { ConfigKeys, type EarlierKeys } from '../config-keys';
+import { asText, type DocumentForm, recognizeDocument } from '../documents';
 import type { EntryForm, EntryForms } from '../entry-forms';
 import { isExcluded, toText } from '../export-file';
 import type { ImportedConfig, ImportNote, ImportResult } from '../import-result';

@@ -1,14 +1,11 @@
 import type { Command } from 'commander';
 import { defineCommand } from '../../shared/command';
 import { withStableKeys } from '../config-keys';
-import type { ImportOptions } from '../define-importer';
-import { withImporter } from '../define-importer';
+import { type ImportOptions, withImporter } from '../define-importer';
 import { collectValues, readExport } from '../export-file';
 import { parseHttpUrl } from '../verification';
-import type { ConfigMapOptions, ImportedConfigMaps } from './convert-configmaps';
-import { convertConfigMaps } from './convert-configmaps';
-import type { Manifest } from './manifests';
-import { parseManifests } from './manifests';
+import { type ConfigMapOptions, convertConfigMaps, type ImportedConfigMaps } from './convert-configmaps';
+import { type Manifest, parseManifests } from './manifests';
 import { compareWithConfigMaps, fetchConfigMaps } from './verify-configmaps';
 
 interface Options extends ImportOptions, ConfigMapOptions {}

@@ -1,5 +1,4 @@
-import type { Document } from 'yaml';
-import { isNode, isScalar, parseAllDocuments, visit as visitNodes } from 'yaml';
+import { type Document, isNode, isScalar, parseAllDocuments, visit as visitNodes } from 'yaml';
 import { FormatError, lineAt } from '../../../files/file-format';
 import { decodeBase64 } from '../export-file';
 

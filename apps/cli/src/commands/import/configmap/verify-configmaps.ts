@@ -1,17 +1,12 @@
-import { isJsonObject, jsonText, scalarToString } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonObject, jsonText, type JsonValue, scalarToString } from '@config-guardian/values';
 import { sendRequest } from '../../../api/send-request';
 import { abortCommand } from '../../../terminal/command-error';
 import { FormatError } from '../../../files/file-format';
-import type { DocumentForm } from '../documents';
-import { isSameDocument, tryRenderDocument } from '../documents';
+import { type DocumentForm, isSameDocument, tryRenderDocument } from '../documents';
 import { isExcluded } from '../export-file';
-import type { Verification } from '../verification';
-import { compareTexts, maskSecrets } from '../verification';
-import type { ConfigMapOptions, ImportedConfigMaps } from './convert-configmaps';
-import { selectConfigMaps } from './convert-configmaps';
-import type { Manifest } from './manifests';
-import { parseManifests } from './manifests';
+import { compareTexts, maskSecrets, type Verification } from '../verification';
+import { type ConfigMapOptions, type ImportedConfigMaps, selectConfigMaps } from './convert-configmaps';
+import { type Manifest, parseManifests } from './manifests';
 
 /** Lists the ConfigMaps of a namespace through `kubectl proxy`, which adds the credentials. */
 export async function fetchConfigMaps(url: string, namespace: string): Promise<readonly Manifest[]> {

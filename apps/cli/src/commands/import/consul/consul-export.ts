@@ -1,5 +1,4 @@
-import { getOwnField, isJsonArray, isJsonObject, jsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { getOwnField, isJsonArray, isJsonObject, jsonText, type JsonValue } from '@config-guardian/values';
 import { FormatError } from '../../../files/file-format';
 import { jsonFile } from '../../../files/json-file';
 import { decodeBase64 } from '../export-file';

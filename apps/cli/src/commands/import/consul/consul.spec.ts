@@ -1,16 +1,13 @@
 import Ajv from 'ajv';
 import * as fc from 'fast-check';
 import { consulEntries, parseConsulMap } from '@config-guardian/protocols';
-import { findSecretReferences } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { findSecretReferences, type JsonValue } from '@config-guardian/values';
 import { cases } from '../../../../../../test/support/runner/cases';
 import { renderDocument } from '../../../agent/consul/render-document';
 import { toFolderFiles } from '../folder-files';
 import { toConfigSet } from '../verification';
-import type { ConsulPair } from './consul-export';
-import { parseConsulExport } from './consul-export';
-import type { CutTree } from './cut-tree';
-import { cutTree } from './cut-tree';
+import { type ConsulPair, parseConsulExport } from './consul-export';
+import { type CutTree, cutTree } from './cut-tree';
 import { compareWithConsul } from './verify-consul';
 
 const pair = (key: string, value: string | Buffer, fields: Partial<ConsulPair> = {}): ConsulPair => ({

@@ -1,11 +1,8 @@
 // Cuts Consul's tree into configs, with a map from which the agent serves the same keys again.
-import { compareConsulKeys, ownsKey } from '@config-guardian/protocols';
-import type { ConsulMap, ConsulMapping } from '@config-guardian/protocols';
-import { jsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { compareConsulKeys, type ConsulMap, type ConsulMapping, ownsKey } from '@config-guardian/protocols';
+import { jsonText, type JsonValue } from '@config-guardian/values';
 import { guessType } from '@config-guardian/values/formats';
-import type { EarlierKeys } from '../config-keys';
-import { ConfigKeys } from '../config-keys';
+import { ConfigKeys, type EarlierKeys } from '../config-keys';
 import { asText, recognizeDocument } from '../documents';
 import type { EntryForm, EntryForms } from '../entry-forms';
 import { isExcluded, toText } from '../export-file';

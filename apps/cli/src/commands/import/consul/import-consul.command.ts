@@ -1,8 +1,6 @@
 import { join } from 'node:path';
-import type { Command } from 'commander';
-import { InvalidArgumentError } from 'commander';
-import { InvalidConsulMap, parseConsulMap } from '@config-guardian/protocols';
-import type { ConsulMap } from '@config-guardian/protocols';
+import { type Command, InvalidArgumentError } from 'commander';
+import { type ConsulMap, InvalidConsulMap, parseConsulMap } from '@config-guardian/protocols';
 import { formatCount, isJsonObject } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 import { defineCommand } from '../../shared/command';
@@ -10,15 +8,13 @@ import { FormatError } from '../../../files/file-format';
 import { yamlFile } from '../../../files/yaml-file';
 import { importFolderName } from '../../gitops/plan/proposed-schemas';
 import { withStableKeys } from '../config-keys';
-import type { ImportOptions } from '../define-importer';
-import { withImporter } from '../define-importer';
+import { type ImportOptions, withImporter } from '../define-importer';
 import { collectValues, readExport } from '../export-file';
 import type { ImportResult } from '../import-result';
 import { parseHttpUrl } from '../verification';
 import { readIfExists } from '../write-folder';
 import { parseConsulExport } from './consul-export';
-import type { CutOptions } from './cut-tree';
-import { cutTree, isSelected } from './cut-tree';
+import { type CutOptions, cutTree, isSelected } from './cut-tree';
 import { compareWithConsul, fetchConsulPairs } from './verify-consul';
 
 interface Options extends ImportOptions, CutOptions {}

@@ -1,5 +1,4 @@
-import { consulEntries, ownsKey } from '@config-guardian/protocols';
-import type { ConsulMap } from '@config-guardian/protocols';
+import { consulEntries, type ConsulMap, ownsKey } from '@config-guardian/protocols';
 import type { JsonValue } from '@config-guardian/values';
 import { renderDocument } from '../../../agent/consul/render-document';
 import { sendRequest } from '../../../api/send-request';
@@ -7,10 +6,8 @@ import { abortCommand } from '../../../terminal/command-error';
 import { FormatError } from '../../../files/file-format';
 import { isSameDocument, tryRenderDocument } from '../documents';
 import { toText } from '../export-file';
-import type { Verification } from '../verification';
-import { compareTexts, maskSecrets, toConfigSet } from '../verification';
-import type { ConsulPair } from './consul-export';
-import { parseConsulExport } from './consul-export';
+import { compareTexts, maskSecrets, toConfigSet, type Verification } from '../verification';
+import { type ConsulPair, parseConsulExport } from './consul-export';
 
 /** Reads all keys with the prefix. Uses the same variables as the `consul` command. */
 export async function fetchConsulPairs(

@@ -1,5 +1,4 @@
-import { scalarToString } from '@config-guardian/values';
-import type { JsonObject } from '@config-guardian/values';
+import { type JsonObject, scalarToString } from '@config-guardian/values';
 import type { Property } from './properties';
 
 /** When Spring uses a document. */

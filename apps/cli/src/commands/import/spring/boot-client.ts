@@ -1,7 +1,6 @@
 // Models how a Spring Boot service with `spring.config.import=configserver:` combines a server's responses.
 import type { JsonValue } from '@config-guardian/values';
-import { activeProfiles, expandDefaultProperty } from '@config-guardian/protocols';
-import type { SpringPropertySource } from '@config-guardian/protocols';
+import { activeProfiles, expandDefaultProperty, type SpringPropertySource } from '@config-guardian/protocols';
 import { activationOfSource, isActivationProperty } from './activation';
 import { isIncludeProperty } from './profile-groups';
 import { overlay } from './properties';

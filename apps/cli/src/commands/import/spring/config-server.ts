@@ -1,9 +1,7 @@
 import { unescape } from 'node:querystring';
-import { isJsonArray, isJsonObject, parseStored } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, type JsonValue, parseStored } from '@config-guardian/values';
 import type { SpringPropertySource } from '@config-guardian/protocols';
-import type { ApiRequest, ApiResponse, Server } from '../../../api/send-request';
-import { sendRequest } from '../../../api/send-request';
+import { type ApiRequest, type ApiResponse, sendRequest, type Server } from '../../../api/send-request';
 import { abortCommand } from '../../../terminal/command-error';
 
 const timeoutMs = 60_000;

@@ -1,20 +1,14 @@
-import type { JsonValue } from '@config-guardian/values';
-import { inferSchema } from '@config-guardian/values';
+import { inferSchema, type JsonValue } from '@config-guardian/values';
 import { ciphersName } from '../../gitops/checks/cipher-secrets';
 import type { ImportedConfig, ImportNote, ImportResult } from '../import-result';
-import type { FileOwner } from './applications';
-import { findOwners } from './applications';
-import type { SpringDocument } from './documents';
-import { readDocuments } from './documents';
+import { type FileOwner, findOwners } from './applications';
+import { readDocuments, type SpringDocument } from './documents';
 import { findSortedMaps } from './map-order';
-import type { MergedConfig, ProfileConflict } from './merge-documents';
-import { mergeDocuments } from './merge-documents';
+import { type MergedConfig, mergeDocuments, type ProfileConflict } from './merge-documents';
 import { nestProperties } from './properties';
 import { readRepository } from './repository';
-import type { Resource } from './resources';
-import { readResources } from './resources';
-import type { EncryptedValue } from './secret-names';
-import { nameSecrets } from './secret-names';
+import { readResources, type Resource } from './resources';
+import { type EncryptedValue, nameSecrets } from './secret-names';
 import { writeWithComments } from './yaml-comments';
 
 export interface SpringImport extends ImportResult {

@@ -4,12 +4,10 @@ import { describeMavenPlaceholder, findMavenPlaceholder } from '@config-guardian
 import { abortCommand } from '../../../terminal/command-error';
 import { FormatError } from '../../../files/file-format';
 import type { ImportNote } from '../import-result';
-import type { Activation } from './activation';
-import { activationOf, isActivationProperty } from './activation';
+import { type Activation, activationOf, isActivationProperty } from './activation';
 import type { ParsedDocument, ParsedFile, Property } from './properties';
 import { readPropertiesDocuments } from './properties-documents';
-import type { PropertyFile } from './repository';
-import { suffixAfter } from './repository';
+import { type PropertyFile, suffixAfter } from './repository';
 import { readYamlDocuments } from './yaml-documents';
 
 /** A property, with the origin that is needed to request it from the old server. */

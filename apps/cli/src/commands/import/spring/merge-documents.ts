@@ -5,8 +5,7 @@ import type { ImportNote } from '../import-result';
 import type { FileOwner } from './applications';
 import type { SourcedProperty, SpringDocument } from './documents';
 import { leaveDefaultToClient, mergeIncludes } from './profile-groups';
-import type { Spellings } from './properties';
-import { overlay, overriddenBy, removeOverridden } from './properties';
+import { overlay, overriddenBy, removeOverridden, type Spellings } from './properties';
 
 export interface MergedConfig {
   readonly key: string;

@@ -1,6 +1,5 @@
 // Reads a .properties file as Spring Boot does, which adds documents and `name[]=a,b` to Java's format.
-import { isLatin1, parseProperties } from '@config-guardian/values/formats';
-import type { PropertyEntry } from '@config-guardian/values/formats';
+import { isLatin1, parseProperties, type PropertyEntry } from '@config-guardian/values/formats';
 import { FormatError, withFormatErrors } from '../../../files/file-format';
 import type { ParsedFile, Property } from './properties';
 

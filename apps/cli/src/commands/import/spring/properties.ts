@@ -1,6 +1,11 @@
 // Spring's flat properties: how one source overrides another, and how they become the content of a config.
-import { referencedSecretName, setOwnField, templateText } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
+import {
+  type JsonObject,
+  type JsonValue,
+  referencedSecretName,
+  setOwnField,
+  templateText,
+} from '@config-guardian/values';
 import { relaxedName } from '@config-guardian/protocols';
 
 export interface Property {

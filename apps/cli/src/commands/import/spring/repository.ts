@@ -6,8 +6,7 @@ import { FormatError } from '../../../files/file-format';
 import { readConfigBytes } from '../../../files/input-file';
 import { importFolderName } from '../../gitops/plan/proposed-schemas';
 import type { ImportNote } from '../import-result';
-import type { ListedFile } from './application-files';
-import { isClassPath, omitApplicationFiles } from './application-files';
+import { isClassPath, type ListedFile, omitApplicationFiles } from './application-files';
 
 /** A folder in which the server looks for files. */
 export interface Location {

@@ -2,8 +2,7 @@ import { decodeText } from '@config-guardian/values/formats';
 import { resourceKey } from '@config-guardian/protocols';
 import { ignoreSyntaxErrors } from '../documents';
 import type { ImportedConfig, ImportNote } from '../import-result';
-import type { Repository } from './repository';
-import { isPropertyFile } from './repository';
+import { isPropertyFile, type Repository } from './repository';
 
 /** A file that the server serves as plain text, such as logback.xml. */
 export interface Resource extends ImportedConfig {

@@ -1,7 +1,6 @@
 // An import never overwrites a secret, so a name must stand for the same {cipher} value in every import.
 import { existsSync } from 'node:fs';
-import { findSecretReferences, jsonText, tokensOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { findSecretReferences, jsonText, type JsonValue, tokensOf } from '@config-guardian/values';
 import { type CipherEntry, parseCiphers } from '../../gitops/checks/cipher-secrets';
 import { readFiles } from '../../gitops/directory/local-configs';
 import { checksumOf } from '../write-folder';

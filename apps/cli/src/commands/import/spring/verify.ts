@@ -1,13 +1,9 @@
-import { formatCount, jsonText, RawNumber, textOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
-import { springEnvironment } from '@config-guardian/protocols';
-import type { SpringPropertySource } from '@config-guardian/protocols';
+import { formatCount, jsonText, type JsonValue, RawNumber, textOf } from '@config-guardian/values';
+import { springEnvironment, type SpringPropertySource } from '@config-guardian/protocols';
 import { abortCommand } from '../../../terminal/command-error';
 import type { Output } from '../../shared/output';
-import type { Verification, VerifyTarget } from '../verification';
-import { compareTexts, maskSecrets, toConfigSet } from '../verification';
-import type { RequestSources, Sources } from './boot-client';
-import { bindValues, loadAsBoot } from './boot-client';
+import { compareTexts, maskSecrets, toConfigSet, type Verification, type VerifyTarget } from '../verification';
+import { bindValues, loadAsBoot, type RequestSources, type Sources } from './boot-client';
 import type { ConfigServer } from './config-server';
 import type { SpringImport } from './convert-repository';
 import { findReorderedMaps } from './map-order';

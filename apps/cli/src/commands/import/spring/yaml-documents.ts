@@ -1,13 +1,10 @@
 // Reads a YAML file as Spring Boot does. `readYaml` rejects much of this, because other parsers read it differently.
-import type { Event, ScalarEvent } from 'js-yaml';
-import { EVENT_ID, getScalarValue, SCALAR_STYLE } from 'js-yaml';
-import { jsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type Event, EVENT_ID, getScalarValue, SCALAR_STYLE, type ScalarEvent } from 'js-yaml';
+import { jsonText, type JsonValue } from '@config-guardian/values';
 import { parseYamlEvents, YamlSyntaxError } from '@config-guardian/values/yaml';
 import { FormatError } from '../../../files/file-format';
 import { decodeFile } from '../../../files/file-text';
-import type { ParsedDocument, ParsedFile, Property } from './properties';
-import { childName } from './properties';
+import { childName, type ParsedDocument, type ParsedFile, type Property } from './properties';
 import { implicitTagOf, scalarValue } from './yaml-scalars';
 
 interface ScalarNode {

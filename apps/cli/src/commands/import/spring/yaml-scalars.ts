@@ -1,6 +1,5 @@
 // Scalars as SnakeYAML (YAML 1.1) resolves them in Spring Boot, and as Spring Cloud Config Server then prints them.
-import { parseStored } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, parseStored } from '@config-guardian/values';
 
 /** In the order of resolution. Spring Boot turns off timestamps, so they stay strings. */
 const implicitTags: readonly (readonly [tag: string, pattern: RegExp])[] = [

@@ -1,6 +1,5 @@
 import { shorten } from '@config-guardian/values';
-import type { JsonNode } from '../../../json/json-tree';
-import { itemsOf, kindOf, fieldsOf, textOf } from '../../../json/json-tree';
+import { fieldsOf, itemsOf, type JsonNode, kindOf, textOf } from '../../../json/json-tree';
 import { referencedSecret, templateIn } from '../../../json/secret-references';
 
 const maxSummarizedChildren = 6;

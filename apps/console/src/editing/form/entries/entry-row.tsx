@@ -1,6 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import { fieldOf } from '../../../json/json-tree';
-import type { Path, JsonNode } from '../../../json/json-tree';
+import { fieldOf, type JsonNode, type Path } from '../../../json/json-tree';
 import { useIsPlainData } from '../../../ui/plain-data-context';
 import { UserText } from '../../../ui/user-text';
 import { useErrorsIn } from '../form-context';

@@ -1,7 +1,5 @@
-import type { KeyboardEvent } from 'react';
-import { useMemo, useState } from 'react';
-import { textOf, valueOf } from '../../../json/json-tree';
-import type { JsonNode } from '../../../json/json-tree';
+import { type KeyboardEvent, useMemo, useState } from 'react';
+import { type JsonNode, textOf, valueOf } from '../../../json/json-tree';
 import { UserText } from '../../../ui/user-text';
 import { titleOf } from '../fields/field-frame';
 import { childSubschema, subschemaForValue } from '../../schema/subschema';

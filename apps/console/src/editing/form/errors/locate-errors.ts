@@ -1,8 +1,7 @@
 import type { Diagnostic } from '@codemirror/lint';
 import { pointerOf } from '@config-guardian/values';
 import type { ApiSchemas } from '../../../api/client';
-import type { JsonNode } from '../../../json/json-tree';
-import { findNearest } from '../../../json/json-tree';
+import { findNearest, type JsonNode } from '../../../json/json-tree';
 import { formatContentError } from './format-error';
 import type { ErrorsByPointer, FieldError } from '../form-context';
 

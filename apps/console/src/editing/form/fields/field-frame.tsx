@@ -1,11 +1,9 @@
 import { pointerOf } from '@config-guardian/values';
-import type { ReactNode } from 'react';
-import { useId } from 'react';
+import { type ReactNode, useId } from 'react';
 import { removeValue } from '../../../json/json-edits';
 import type { JsonNode, Path } from '../../../json/json-tree';
 import { UserText } from '../../../ui/user-text';
-import type { Subschema } from '../../schema/subschema';
-import { keywordsOf } from '../../schema/subschema';
+import { keywordsOf, type Subschema } from '../../schema/subschema';
 import { useErrorsIn, useForm } from '../form-context';
 import { hintOf } from '../../schema/describe-constraints';
 import { FieldMarks } from './field-marks';

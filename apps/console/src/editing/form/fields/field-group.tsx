@@ -1,8 +1,7 @@
 import { pointerOf } from '@config-guardian/values';
 import type { CSSProperties, ReactNode } from 'react';
 import { UserText } from '../../../ui/user-text';
-import { FieldMarks } from './field-marks';
-import type { AnnotatedFieldProps } from './field-marks';
+import { type AnnotatedFieldProps, FieldMarks } from './field-marks';
 import { OtherValues } from '../other-values';
 
 interface FieldGroupProps extends AnnotatedFieldProps {

@@ -5,8 +5,7 @@ import { renderPage } from '../../../../test/render-page';
 import { Subject, useSubject } from '../../../api/subject';
 import { EditedDocument } from '../../document/edited-document';
 import { compact } from '../../../json/json-tree';
-import { AnnotationsContext, describeValue } from '../annotations';
-import type { Annotations } from '../annotations';
+import { type Annotations, AnnotationsContext, describeValue } from '../annotations';
 import { ConfigForm } from '../config-form';
 import type { ErrorsByPointer } from '../form-context';
 

@@ -1,5 +1,11 @@
-import { isAtOrBelow, isJsonObject, isSameJsonValue, jsonText, pointerOf } from '@config-guardian/values';
-import type { MaybeJson } from '@config-guardian/values';
+import {
+  isAtOrBelow,
+  isJsonObject,
+  isSameJsonValue,
+  jsonText,
+  type MaybeJson,
+  pointerOf,
+} from '@config-guardian/values';
 import { Link } from '@tanstack/react-router';
 import type { MouseEvent } from 'react';
 import { flushSync } from 'react-dom';

@@ -3,8 +3,7 @@ import { memo, useState } from 'react';
 import { setValue } from '../../../json/json-edits';
 import { type Kind, type JsonNode, kindOf, textOf, valueOf, compact, parseJson } from '../../../json/json-tree';
 import { referencedSecret, templateIn } from '../../../json/secret-references';
-import type { TextValue } from '../../../json/text-values';
-import { textValueJson } from '../../../json/text-values';
+import { type TextValue, textValueJson } from '../../../json/text-values';
 import { useIsPlainData } from '../../../ui/plain-data-context';
 import { useProjectSecrets } from '../../secret-inputs/secrets-context';
 import { CodeField } from './code-field';
@@ -18,17 +17,17 @@ import { ObjectFields } from './object-fields';
 import { longTextLength, NumberField, SwitchField, TextField } from './scalar-fields';
 import { SecretField } from '../secrets/secret-field';
 import {
-  type Subschema,
+  type Choice,
   choicesIn,
   declaredKinds,
   followReference,
   isNullable,
-  requiresNumber,
-  subschemaForValue,
   keywordsOf,
+  requiresNumber,
+  type Subschema,
+  subschemaForValue,
 } from '../../schema/subschema';
 import { FieldFrame, titleOf } from './field-frame';
-import type { Choice } from '../../schema/subschema';
 
 /** Whether the schema marks the value as sensitive. */
 const isConfidential = (subschema: Subschema): boolean =>

@@ -1,9 +1,12 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { cleanup, fireEvent, screen } from '@testing-library/react';
-import { tokensOf, valueAt } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
-import { findDisagreements, flagConfigs, wellFormedVectors } from '../../../../../../test/conformance/flag-vectors';
-import type { FlagVector } from '../../../../../../test/conformance/flag-vectors';
+import { type JsonValue, tokensOf, valueAt } from '@config-guardian/values';
+import {
+  findDisagreements,
+  flagConfigs,
+  type FlagVector,
+  wellFormedVectors,
+} from '../../../../../../test/conformance/flag-vectors';
 import { renderPage } from '../../../../test/render-page';
 import { Subject } from '../../../api/subject';
 import type { JsonNode } from '../../../json/json-tree';

@@ -1,5 +1,6 @@
 import {
   describeAudience,
+  type Flag,
   hasOuterWhitespace,
   isPercent,
   parseStored,
@@ -7,12 +8,10 @@ import {
   targetedFlagOf,
   trimOuterWhitespace,
 } from '@config-guardian/values';
-import type { Flag } from '@config-guardian/values';
 import { isFlagOn } from '../../../../../../libs/client/src/common/flag-rule';
 import { useState } from 'react';
 import { setValue } from '../../../json/json-edits';
-import { fieldsOf, kindOf, textOf } from '../../../json/json-tree';
-import type { JsonNode } from '../../../json/json-tree';
+import { fieldsOf, type JsonNode, kindOf, textOf } from '../../../json/json-tree';
 import { UserText } from '../../../ui/user-text';
 import { useForm, useIncompleteInput } from '../form-context';
 import { FieldFrame } from './field-frame';

@@ -1,10 +1,8 @@
 import { shorten } from '@config-guardian/values';
 import { removeValue, swapItems } from '../../../json/json-edits';
-import type { Path, JsonNode } from '../../../json/json-tree';
-import { compact, textOf } from '../../../json/json-tree';
+import { compact, type JsonNode, type Path, textOf } from '../../../json/json-tree';
 import { Icon } from '../../../ui/icons';
-import type { Subschema } from '../../schema/subschema';
-import { childSubschema } from '../../schema/subschema';
+import { childSubschema, type Subschema } from '../../schema/subschema';
 import { useForm } from '../form-context';
 import { RemoveButton } from './remove-button';
 import { useRowKeys } from './row-keys';

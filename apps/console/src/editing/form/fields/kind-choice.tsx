@@ -1,5 +1,4 @@
-import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { UserText } from '../../../ui/user-text';
 import type { ValueKind } from '../../schema/value-kinds';
 

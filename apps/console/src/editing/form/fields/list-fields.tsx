@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import { insertItem, removeValue } from '../../../json/json-edits';
-import type { JsonNode } from '../../../json/json-tree';
-import { itemsOf, kindOf, fieldsOf, valueOf } from '../../../json/json-tree';
+import { fieldsOf, itemsOf, type JsonNode, kindOf, valueOf } from '../../../json/json-tree';
 import { resolvesToString } from '../../../json/secret-references';
 import { Icon } from '../../../ui/icons';
 import { UserText } from '../../../ui/user-text';
@@ -10,16 +9,14 @@ import { EntryTable } from '../entries/entry-table';
 import { titleOf } from './field-frame';
 import { FieldGroup } from './field-group';
 import type { TypedFieldProps } from './field-props';
-import type { Subschema } from '../../schema/subschema';
-import { childSubschema, keywordsOf } from '../../schema/subschema';
+import { childSubschema, keywordsOf, type Subschema } from '../../schema/subschema';
 import { initialValue } from '../../schema/initial-value';
 import { useErrorAt, useForm } from '../form-context';
 import { ItemFields } from './item-fields';
 import { KindChoice } from './kind-choice';
 import { ClearButton } from './null-field';
 import { RemoveButton } from './remove-button';
-import type { ValueKind } from '../../schema/value-kinds';
-import { kindsToChoose } from '../../schema/value-kinds';
+import { kindsToChoose, type ValueKind } from '../../schema/value-kinds';
 
 const pageSize = 200;
 

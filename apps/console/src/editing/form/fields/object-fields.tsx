@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import { removeValue, setValue } from '../../../json/json-edits';
-import type { JsonNode, Kind, Path } from '../../../json/json-tree';
-import { fieldOf, fieldsOf, valueOf } from '../../../json/json-tree';
+import { fieldOf, fieldsOf, type JsonNode, type Kind, type Path, valueOf } from '../../../json/json-tree';
 import { Icon } from '../../../ui/icons';
 import { UserText } from '../../../ui/user-text';
 import type { TypedFieldProps } from './field-props';
@@ -10,14 +9,13 @@ import { annotatedNames, useAnnotations } from '../annotations';
 import { FieldGroup } from './field-group';
 import { FieldMarks } from './field-marks';
 import { AbsentField, requiredHint, titleOf } from './field-frame';
-import { childSubschema, keywordsOf, declaredKinds, subschemaForValue } from '../../schema/subschema';
+import { childSubschema, declaredKinds, keywordsOf, type Subschema, subschemaForValue } from '../../schema/subschema';
 import { isBlankNumber, initialValue } from '../../schema/initial-value';
 import { useErrorAt, useForm, useIncompleteInput } from '../form-context';
 import { KindChoice } from './kind-choice';
 import { ClearButton } from './null-field';
 import { RemoveButton } from './remove-button';
 import { kindsToChoose, kindNames } from '../../schema/value-kinds';
-import type { Subschema } from '../../schema/subschema';
 
 /** How many fields are rendered per page. */
 const pageSize = 600;

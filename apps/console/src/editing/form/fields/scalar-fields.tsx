@@ -1,5 +1,4 @@
-import type { ChangeEvent, ClipboardEvent } from 'react';
-import { useEffect, useRef, useState, lazy, Suspense } from 'react';
+import { type ChangeEvent, type ClipboardEvent, lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { pointerOf } from '@config-guardian/values';
 import { applyEditorEdits, editBetween, toEditorText } from '../../document/exact-text';
 import { setValue } from '../../../json/json-edits';

@@ -1,13 +1,19 @@
 import { ActionIcon, Button, Select, TextInput } from '@mantine/core';
-import type { ChangeEvent, Ref } from 'react';
-import { useRef } from 'react';
+import { type ChangeEvent, type Ref, useRef } from 'react';
 import type { Check } from '../../../api/rollouts';
 import { Icon } from '../../../ui/icons';
 import { scrollToCenter } from '../../../ui/scroll-to-center';
 import { UserText } from '../../../ui/user-text';
 import './plan-fields.css';
-import { formatBounds, planErrorsOf, secondsPerUnit } from './rollout-plan';
-import type { CheckInput, DurationUnit, RolloutPlan, StageInput } from './rollout-plan';
+import {
+  type CheckInput,
+  type DurationUnit,
+  formatBounds,
+  planErrorsOf,
+  type RolloutPlan,
+  secondsPerUnit,
+  type StageInput,
+} from './rollout-plan';
 
 interface PlanFieldsProps {
   readonly plan: RolloutPlan;

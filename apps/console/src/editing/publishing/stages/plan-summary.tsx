@@ -2,8 +2,7 @@ import { Button } from '@mantine/core';
 import type { RolloutPreview, Safeguards, Stage } from '../../../api/rollouts';
 import { Icon } from '../../../ui/icons';
 import './plan-fields.css';
-import { describeReach, fromPlan, toPlan } from './rollout-plan';
-import type { RolloutPlan } from './rollout-plan';
+import { describeReach, fromPlan, type RolloutPlan, toPlan } from './rollout-plan';
 
 interface PlanSummaryProps {
   readonly plan: RolloutPlan;

@@ -1,6 +1,5 @@
 import { reject } from '../../../common/problems/rejected';
-import type { ApplyContext } from '../../../storage/consensus/command';
-import { anyone, defineCommand } from '../../../storage/consensus/command';
+import { anyone, type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { refreshFamilies } from '../../users/refresh-families.table';
 import { users } from '../../users/users.table';

@@ -1,5 +1,4 @@
-import { createSession } from '../../auth/commands/begin-session.command';
-import type { NewSession } from '../../auth/commands/begin-session.command';
+import { createSession, type NewSession } from '../../auth/commands/begin-session.command';
 import { storingClient } from '../../auth/session-client.rules';
 import { reject } from '../../../common/problems/rejected';
 import { anyone, defineCommand } from '../../../storage/consensus/command';

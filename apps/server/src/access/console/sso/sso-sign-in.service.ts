@@ -1,17 +1,14 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
 import { describeBrowser } from '../../auth/session-client';
-import type { UnlinkedAccount } from '../../sso/sso.service';
-import { SsoService } from '../../sso/sso.service';
-import type { SignInAttempt } from '../../sso/identity-provider';
-import { IdentityProvider } from '../../sso/identity-provider';
+import { SsoService, type UnlinkedAccount } from '../../sso/sso.service';
+import { IdentityProvider, type SignInAttempt } from '../../sso/identity-provider';
 import { problemDocument } from '../../../common/http/problem-details.filter';
 import type { ContextRequest } from '../../../common/http/request-context';
 import { rememberProblem } from '../../../common/http/sent-problem';
 import { reject, Rejected } from '../../../common/problems/rejected';
 import { inCurrentWording } from '../../../common/problems/released-messages';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { requireSameOrigin } from '../same-origin';
 import { ConsoleSessionService } from '../console-session.service';
 

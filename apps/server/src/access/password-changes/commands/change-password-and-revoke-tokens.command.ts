@@ -1,5 +1,4 @@
-import type { AuditNote, CommandDefinition } from '../../../storage/consensus/command';
-import { defineCommand } from '../../../storage/consensus/command';
+import { type AuditNote, type CommandDefinition, defineCommand } from '../../../storage/consensus/command';
 import { tokens } from '../../tokens/tokens.table';
 import { resetPassword } from '../../users/commands/reset-password.command';
 import { updateUser } from '../../users/commands/update-user.command';

@@ -3,8 +3,7 @@ import { stampCreation } from '../../../storage/consensus/stamp';
 import { systemAdmin } from '../../users/users.permissions';
 import { requireUnambiguousName } from '../project-names';
 import { projectCreated } from '../project.events';
-import type { ProjectRow } from '../project.rules';
-import { requireFreeProjectName } from '../project.rules';
+import { type ProjectRow, requireFreeProjectName } from '../project.rules';
 import { apiKeys, projects } from '../projects.table';
 
 export interface CreateProject {

@@ -1,8 +1,7 @@
 import { checkIfMatch } from '../../../common/http/precondition';
 import { listNames } from '../../../common/problems/list-names';
 import { reject } from '../../../common/problems/rejected';
-import type { ApplyContext } from '../../../storage/consensus/command';
-import { defineCommand } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import { softDelete, nameWhileDeleted } from '../../../storage/consensus/deletions/deletion.rules';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { systemAdminOfProject } from '../../roles/roles.permissions';

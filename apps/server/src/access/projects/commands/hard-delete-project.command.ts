@@ -1,5 +1,4 @@
-import type { Precondition } from '../../../common/http/precondition';
-import { checkIfMatch } from '../../../common/http/precondition';
+import { checkIfMatch, type Precondition } from '../../../common/http/precondition';
 import { listNames } from '../../../common/problems/list-names';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';

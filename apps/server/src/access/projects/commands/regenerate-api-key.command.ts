@@ -1,5 +1,4 @@
-import type { Precondition } from '../../../common/http/precondition';
-import { checkIfMatch } from '../../../common/http/precondition';
+import { checkIfMatch, type Precondition } from '../../../common/http/precondition';
 import { defineCommand } from '../../../storage/consensus/command';
 import { stampChange } from '../../../storage/consensus/stamp';
 import { projectRole } from '../../roles/roles.permissions';

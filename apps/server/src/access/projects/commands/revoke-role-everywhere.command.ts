@@ -1,6 +1,5 @@
 import type { CommandDefinition } from '../../../storage/consensus/command';
-import type { RevokeRole } from '../../roles/commands/revoke-role.command';
-import { revokeRole } from '../../roles/commands/revoke-role.command';
+import { type RevokeRole, revokeRole } from '../../roles/commands/revoke-role.command';
 import { roleRevoked } from '../../roles/role.events';
 import { roles } from '../../roles/roles.table';
 import { environments } from '../projects.table';

@@ -1,8 +1,6 @@
-import type { Precondition } from '../../../common/http/precondition';
-import { checkIfMatch } from '../../../common/http/precondition';
+import { checkIfMatch, type Precondition } from '../../../common/http/precondition';
 import { reject } from '../../../common/problems/rejected';
-import type { ApplyContext } from '../../../storage/consensus/command';
-import { defineCommand } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import { stampChange } from '../../../storage/consensus/stamp';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { targetProjectAdmin } from '../../roles/roles.permissions';
@@ -14,8 +12,7 @@ import {
 } from '../environment.rules';
 import { requireUnambiguousName } from '../project-names';
 import { projectUpdated } from '../project.events';
-import type { ProjectRow } from '../project.rules';
-import { requireFreeProjectName, requireProject } from '../project.rules';
+import { type ProjectRow, requireFreeProjectName, requireProject } from '../project.rules';
 import { environments, projects } from '../projects.table';
 import { protectionOf } from '../protection.rules';
 

@@ -1,12 +1,10 @@
-import type { Precondition } from '../../../common/http/precondition';
-import { checkIfMatch } from '../../../common/http/precondition';
+import { checkIfMatch, type Precondition } from '../../../common/http/precondition';
 import { defineCommand } from '../../../storage/consensus/command';
 import { stampChange } from '../../../storage/consensus/stamp';
 import { requireUser } from '../../users/user.rules';
 import type { RoleName } from '../role.entity';
 import { roleChanged } from '../role.events';
-import type { RoleView } from '../role.rules';
-import { requireRole, withEmail } from '../role.rules';
+import { requireRole, type RoleView, withEmail } from '../role.rules';
 import { projectRole } from '../roles.permissions';
 import { roles } from '../roles.table';
 

@@ -4,8 +4,7 @@ import { stampCreation } from '../../../storage/consensus/stamp';
 import { requireUser } from '../../users/user.rules';
 import type { RoleName } from '../role.entity';
 import { roleGranted } from '../role.events';
-import { withEmail } from '../role.rules';
-import type { RoleView } from '../role.rules';
+import { type RoleView, withEmail } from '../role.rules';
 import { projectRole } from '../roles.permissions';
 import { roles } from '../roles.table';
 

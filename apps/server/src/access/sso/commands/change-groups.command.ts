@@ -1,6 +1,5 @@
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
-import type { GroupChange, ProviderGroups } from '../account.rules';
-import { describeChange, isSameSession, syncGroups } from '../account.rules';
+import { describeChange, type GroupChange, isSameSession, type ProviderGroups, syncGroups } from '../account.rules';
 
 export interface ChangeGroups extends ProviderGroups {
   readonly userId: string;

@@ -1,16 +1,13 @@
-import { createSession } from '../../auth/commands/begin-session.command';
-import type { NewSession } from '../../auth/commands/begin-session.command';
+import { createSession, type NewSession } from '../../auth/commands/begin-session.command';
 import { storingClient } from '../../auth/session-client.rules';
 import { reject } from '../../../common/problems/rejected';
-import type { ApplyContext } from '../../../storage/consensus/command';
-import { anyone, defineCommand } from '../../../storage/consensus/command';
+import { anyone, type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { stampCreation } from '../../../storage/consensus/stamp';
 import { userCreated } from '../../users/user.events';
 import { publicUser } from '../../users/user.rules';
 import { users } from '../../users/users.table';
-import type { GroupChange, ProviderGroups } from '../account.rules';
-import { describeChange, syncGroups } from '../account.rules';
+import { describeChange, type GroupChange, type ProviderGroups, syncGroups } from '../account.rules';
 import { providerSessions } from '../provider-sessions.table';
 import { accounts } from '../../users/accounts.table';
 

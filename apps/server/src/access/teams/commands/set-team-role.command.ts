@@ -1,7 +1,6 @@
 import { listNames } from '../../../common/problems/list-names';
 import { reject } from '../../../common/problems/rejected';
-import type { ApplyContext } from '../../../storage/consensus/command';
-import { defineCommand } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import { stampChange, stampCreation } from '../../../storage/consensus/stamp';
 import type { StateView } from '../../../storage/consensus/state/state';
 import type { WritableState } from '../../../storage/consensus/state/transaction';

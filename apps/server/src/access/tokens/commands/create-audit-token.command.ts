@@ -1,10 +1,8 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import { self } from '../../users/users.permissions';
-import type { TokenView } from '../token.rules';
-import { requireToken, tokenSubject, toTokenView } from '../token.rules';
+import { requireToken, tokenSubject, type TokenView, toTokenView } from '../token.rules';
 import { tokens } from '../tokens.table';
-import type { CreateBackupToken } from './create-backup-token.command';
-import { createBackupToken } from './create-backup-token.command';
+import { type CreateBackupToken, createBackupToken } from './create-backup-token.command';
 
 /** Like a backup token, an audit token belongs to a system administrator and has no limit of project or role. */
 export const createAuditToken = defineCommand<CreateBackupToken, TokenView>({

@@ -1,10 +1,8 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import { requireSystemAdmin, self } from '../../users/users.permissions';
-import type { TokenView } from '../token.rules';
-import { tokenSubject, toTokenView } from '../token.rules';
+import { tokenSubject, type TokenView, toTokenView } from '../token.rules';
 import { tokens } from '../tokens.table';
-import type { CreateToken } from './create-token.command';
-import { pruneAndCheckLimits } from './create-token.command';
+import { type CreateToken, pruneAndCheckLimits } from './create-token.command';
 
 export type CreateBackupToken = Omit<CreateToken, 'projectId' | 'role'>;
 

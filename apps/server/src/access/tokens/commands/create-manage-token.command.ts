@@ -1,10 +1,8 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import { self } from '../../users/users.permissions';
-import type { TokenView } from '../token.rules';
-import { requireToken, tokenSubject, toTokenView } from '../token.rules';
+import { requireToken, tokenSubject, type TokenView, toTokenView } from '../token.rules';
 import { tokens } from '../tokens.table';
-import type { CreateToken } from './create-token.command';
-import { createToken } from './create-token.command';
+import { type CreateToken, createToken } from './create-token.command';
 
 export type CreateManageToken = Omit<CreateToken, 'role'>;
 

@@ -4,8 +4,7 @@ import type { WritableState } from '../../../storage/consensus/state/transaction
 import { checkProjectRole } from '../../projects/projects.permissions';
 import type { RoleName } from '../../roles/role.entity';
 import { self } from '../../users/users.permissions';
-import type { TokenView } from '../token.rules';
-import { maxTokensPerUser, expiredRetentionMs, tokenSubject, toTokenView } from '../token.rules';
+import { expiredRetentionMs, maxTokensPerUser, tokenSubject, type TokenView, toTokenView } from '../token.rules';
 import { tokens } from '../tokens.table';
 
 export interface CreateToken {

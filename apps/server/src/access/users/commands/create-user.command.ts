@@ -1,8 +1,7 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import { stampCreation } from '../../../storage/consensus/stamp';
 import { userCreated } from '../user.events';
-import type { PublicUser } from '../user.rules';
-import { publicUser, requireFreeEmail } from '../user.rules';
+import { type PublicUser, publicUser, requireFreeEmail } from '../user.rules';
 import { systemAdmin } from '../users.permissions';
 import { users } from '../users.table';
 

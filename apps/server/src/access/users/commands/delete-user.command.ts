@@ -4,8 +4,7 @@ import { softDelete, nameWhileDeleted } from '../../../storage/consensus/deletio
 import { userDeleted } from '../user.events';
 import { requireAnotherAdmin, requireUser } from '../user.rules';
 import { users } from '../users.table';
-import type { DeleteUser } from './hard-delete-user.command';
-import { hardDeleteUser } from './hard-delete-user.command';
+import { type DeleteUser, hardDeleteUser } from './hard-delete-user.command';
 
 /**
  * Soft-deletes a user, and revokes their sessions and API tokens. `restoreUser` can restore the user for a day, after

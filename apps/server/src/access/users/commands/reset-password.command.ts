@@ -2,8 +2,7 @@ import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import { stampChange } from '../../../storage/consensus/stamp';
 import { revokeSessions } from '../session.rules';
 import { userUpdated } from '../user.events';
-import type { PublicUser } from '../user.rules';
-import { publicUser, requireUser } from '../user.rules';
+import { type PublicUser, publicUser, requireUser } from '../user.rules';
 import { users } from '../users.table';
 
 export interface ResetPassword {

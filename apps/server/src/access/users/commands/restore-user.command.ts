@@ -4,8 +4,7 @@ import { requireRestorable } from '../../../storage/consensus/deletions/deletion
 import { deletions } from '../../../storage/consensus/deletions/deletions.table';
 import { stampChange } from '../../../storage/consensus/stamp';
 import { userRestored } from '../user.events';
-import type { PublicUser } from '../user.rules';
-import { publicUser } from '../user.rules';
+import { type PublicUser, publicUser } from '../user.rules';
 import { systemAdmin } from '../users.permissions';
 import { users } from '../users.table';
 

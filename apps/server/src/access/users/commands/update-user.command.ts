@@ -1,11 +1,9 @@
 import { reject } from '../../../common/problems/rejected';
-import type { Precondition } from '../../../common/http/precondition';
-import { checkIfMatch } from '../../../common/http/precondition';
+import { checkIfMatch, type Precondition } from '../../../common/http/precondition';
 import { defineCommand } from '../../../storage/consensus/command';
 import { stampChange } from '../../../storage/consensus/stamp';
 import { userUpdated } from '../user.events';
-import type { PublicUser } from '../user.rules';
-import { publicUser, requireAnotherAdmin, requireFreeEmail, requireUser } from '../user.rules';
+import { type PublicUser, publicUser, requireAnotherAdmin, requireFreeEmail, requireUser } from '../user.rules';
 import { revokeSessions } from '../session.rules';
 import { requireActor, selfOrSystemAdmin } from '../users.permissions';
 import { users } from '../users.table';

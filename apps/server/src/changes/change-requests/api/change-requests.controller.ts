@@ -1,5 +1,18 @@
-import { Body, Controller, Get, HttpCode, Injectable, Param, Post, Put, Query, UseInterceptors } from '@nestjs/common';
-import type { CallHandler, ExecutionContext, NestInterceptor } from '@nestjs/common';
+import {
+  Body,
+  type CallHandler,
+  Controller,
+  type ExecutionContext,
+  Get,
+  HttpCode,
+  Injectable,
+  type NestInterceptor,
+  Param,
+  Post,
+  Put,
+  Query,
+  UseInterceptors,
+} from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { type Observable, catchError } from 'rxjs';
 import { PageOf, Reads, Writes, contentProblems } from '../../../common/http/api-docs';

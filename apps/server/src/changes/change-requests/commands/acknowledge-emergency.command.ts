@@ -18,8 +18,7 @@ import { defineCommand } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { anyUser, requireActor } from '../../../access/users/users.permissions';
 import { acknowledgeableProjectsOf, unacknowledgedProjectsOf } from '../rules/acknowledgement.rules';
-import type { ChangeRequestResult } from '../rules/write-change-request.rules';
-import { changeRequestAuditNote, resultOf } from '../rules/write-change-request.rules';
+import { changeRequestAuditNote, type ChangeRequestResult, resultOf } from '../rules/write-change-request.rules';
 
 interface Acknowledgement {
   readonly requestId: string;

@@ -18,8 +18,12 @@ import {
 } from '../../../content/write-gate/change-request.rules';
 import { changeRequests } from '../../../content/pending-changes/change-request.table';
 import { requirePendingRotation } from '../rules/rotation.rules';
-import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../rules/write-change-request.rules';
-import type { ChangeRequestResult } from '../rules/write-change-request.rules';
+import {
+  changeRequestAuditNote,
+  type ChangeRequestResult,
+  requireUnchangedHash,
+  resultOf,
+} from '../rules/write-change-request.rules';
 
 export interface ReviewChangeRequest {
   readonly requestId: string;

@@ -6,12 +6,13 @@ import { recordEvent, requiredRolesOf, requireChangeRequest } from '../../../con
 import { requireNoRotation } from '../rules/rotation.rules';
 import {
   changeRequestAuditNote,
+  type ChangeRequestInput,
+  type ChangeRequestResult,
   requireAuthor,
   requireUnchangedHash,
   resultOf,
   writeChangeRequest,
 } from '../rules/write-change-request.rules';
-import type { ChangeRequestResult, ChangeRequestInput } from '../rules/write-change-request.rules';
 
 /** Replaces the items, schedule or title of a change request, which clears its approvals. */
 export const editChangeRequest = defineCommand<ChangeRequestInput, ChangeRequestResult>({

@@ -1,13 +1,17 @@
 import { enforceServedSize } from '../../../content/configs/copies/served-size.rules';
-import { defineCommand } from '../../../storage/consensus/command';
-import type { ApplyContext } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { anyUser } from '../../../access/users/users.permissions';
 import { findSuperseded, requireReopenable } from '../rules/author-access.rules';
 import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import { closeChangeRequest, recordEvent, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
-import { changeRequestAuditNote, resultOf, writeChangeRequest } from '../rules/write-change-request.rules';
-import type { ChangeRequestResult, ChangeRequestInput } from '../rules/write-change-request.rules';
+import {
+  changeRequestAuditNote,
+  type ChangeRequestInput,
+  type ChangeRequestResult,
+  resultOf,
+  writeChangeRequest,
+} from '../rules/write-change-request.rules';
 
 /** Opens a change request. Its items are stored in a history table; the in-memory state keeps only their hash. */
 export const openChangeRequest = defineCommand<ChangeRequestInput, ChangeRequestResult>({

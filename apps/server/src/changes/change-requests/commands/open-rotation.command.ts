@@ -3,10 +3,8 @@ import type { Caller } from '../../../common/caller';
 import { reject } from '../../../common/problems/rejected';
 import { secrets, pendingSecrets } from '../../../content/secret-values/secrets.table';
 import type { SecretName } from '../../../content/secrets/commands/put-secret.command';
-import { findStagesRejection, rotationTitle } from '../../../content/secrets/secret-protection.rules';
-import type { Rotation } from '../../../content/secrets/secret-protection.rules';
-import type { RequestOptions } from '../../../content/write-gate/change-intent.rules';
-import { optionsOf } from '../../../content/write-gate/change-intent.rules';
+import { findStagesRejection, type Rotation, rotationTitle } from '../../../content/secrets/secret-protection.rules';
+import { optionsOf, type RequestOptions } from '../../../content/write-gate/change-intent.rules';
 import { uneditableRequestRow, recordEvent } from '../../../content/write-gate/change-request.rules';
 import { findIgnoredReadsRejection } from '../../../content/write-gate/safeguards.rules';
 import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
@@ -15,8 +13,12 @@ import { defineCommand } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { findSuperseded } from '../rules/author-access.rules';
 import { requireStageableConfigs } from '../rules/rotation.rules';
-import type { ChangeRequestResult } from '../rules/write-change-request.rules';
-import { enforceChangeRequestLimit, resultOf, changeRequestAuditNote } from '../rules/write-change-request.rules';
+import {
+  changeRequestAuditNote,
+  type ChangeRequestResult,
+  enforceChangeRequestLimit,
+  resultOf,
+} from '../rules/write-change-request.rules';
 import { withdraw } from './open-change-request.command';
 
 export interface OpenRotation extends SecretName, Omit<RequestOptions, 'reverts' | 'confirm' | 'isRollback'> {

@@ -1,8 +1,16 @@
 import { anyUser } from '../../../access/users/users.permissions';
-import type { PutSecret, WrittenSecret } from '../../../content/secrets/commands/put-secret.command';
-import { writeSecret, putSecret } from '../../../content/secrets/commands/put-secret.command';
-import type { Repeatable } from '../../../content/secrets/commands/repeat-secret.command';
-import { keepCurrentValue, repeatSecret, toRotation } from '../../../content/secrets/commands/repeat-secret.command';
+import {
+  type PutSecret,
+  putSecret,
+  writeSecret,
+  type WrittenSecret,
+} from '../../../content/secrets/commands/put-secret.command';
+import {
+  keepCurrentValue,
+  type Repeatable,
+  repeatSecret,
+  toRotation,
+} from '../../../content/secrets/commands/repeat-secret.command';
 import { defineCommand } from '../../../storage/consensus/command';
 import { recordPublished } from '../../changesets/publication.rules';
 import { requireNoStages, requirePublishableRotation } from '../rules/rotation.rules';

@@ -10,8 +10,12 @@ import {
   setTimer,
 } from '../../../content/write-gate/change-request.rules';
 import { changeRequests } from '../../../content/pending-changes/change-request.table';
-import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../rules/write-change-request.rules';
-import type { ChangeRequestResult } from '../rules/write-change-request.rules';
+import {
+  changeRequestAuditNote,
+  type ChangeRequestResult,
+  requireUnchangedHash,
+  resultOf,
+} from '../rules/write-change-request.rules';
 import type { ReviewChangeRequest } from './approve-change-request.command';
 
 /** Rejects a change request. Its author can reopen it by editing it, except for a rotation, whose value is deleted. */

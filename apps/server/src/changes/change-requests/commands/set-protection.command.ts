@@ -1,10 +1,8 @@
 import { reject } from '../../../common/problems/rejected';
-import { defineCommand } from '../../../storage/consensus/command';
-import type { ApplyContext } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import { stampChange, stampCreation } from '../../../storage/consensus/stamp';
 import type { ProtectionEntity } from '../../../access/projects/protection.entity';
-import type { Protection } from '../../../access/projects/protection.rules';
-import { isWeaker, protectionOf, listedApproversOf } from '../../../access/projects/protection.rules';
+import { isWeaker, listedApproversOf, type Protection, protectionOf } from '../../../access/projects/protection.rules';
 import { protections } from '../../../access/projects/projects.table';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { requireActor } from '../../../access/users/users.permissions';

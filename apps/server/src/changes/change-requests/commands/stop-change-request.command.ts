@@ -8,8 +8,12 @@ import {
   setTimer,
 } from '../../../content/write-gate/change-request.rules';
 import { changeRequests } from '../../../content/pending-changes/change-request.table';
-import { changeRequestAuditNote, requireUnchangedHash, resultOf } from '../rules/write-change-request.rules';
-import type { ChangeRequestResult } from '../rules/write-change-request.rules';
+import {
+  changeRequestAuditNote,
+  type ChangeRequestResult,
+  requireUnchangedHash,
+  resultOf,
+} from '../rules/write-change-request.rules';
 
 export interface StopChangeRequest {
   readonly requestId: string;

@@ -8,8 +8,13 @@ import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { anyUser } from '../../../access/users/users.permissions';
 import { isAdminOfAllProjects } from '../rules/author-access.rules';
-import type { ChangeRequestResult } from '../rules/write-change-request.rules';
-import { changeRequestAuditNote, isAuthor, requireUnchangedHash, resultOf } from '../rules/write-change-request.rules';
+import {
+  changeRequestAuditNote,
+  type ChangeRequestResult,
+  isAuthor,
+  requireUnchangedHash,
+  resultOf,
+} from '../rules/write-change-request.rules';
 
 export interface WithdrawChangeRequest {
   readonly requestId: string;

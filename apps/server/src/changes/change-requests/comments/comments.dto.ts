@@ -1,7 +1,6 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { Matches } from 'class-validator';
-import { BooleanStringProperty } from '../../../common/http/validation/boolean-string';
-import type { BooleanString } from '../../../common/http/validation/boolean-string';
+import { type BooleanString, BooleanStringProperty } from '../../../common/http/validation/boolean-string';
 import { nameProperty } from '../../../common/http/stamped.dto';
 import { IsStringUpTo } from '../../../common/http/validation/bounds';
 

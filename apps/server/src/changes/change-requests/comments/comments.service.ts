@@ -1,13 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { MoreThan, Raw } from 'typeorm';
-import type { FindManyOptions, FindOptionsWhere } from 'typeorm';
+import { type FindManyOptions, type FindOptionsWhere, MoreThan, Raw } from 'typeorm';
 import { projectsVisibleTo } from '../../changesets/visible-projects';
-import { decodeCursor, rejectCursor, toPage } from '../../../common/http/pagination/page';
-import type { Page, PageQuery } from '../../../common/http/pagination/page';
+import { decodeCursor, type Page, type PageQuery, rejectCursor, toPage } from '../../../common/http/pagination/page';
 import type { RequestContext } from '../../../common/http/request-context';
 import { reject } from '../../../common/problems/rejected';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { actorName } from '../../../access/roles/actor-name.rules';

@@ -14,13 +14,16 @@ import {
 import { ChangesetItemRequestDto, IsRollbackProperty, RevertsProperty } from '../../changesets/changesets.dto';
 import { IsName, nameSchema } from '../../../common/http/validation/is-name';
 import { NoteProperty } from '../../../common/http/note';
-import { BooleanStringProperty } from '../../../common/http/validation/boolean-string';
-import type { BooleanString } from '../../../common/http/validation/boolean-string';
+import { type BooleanString, BooleanStringProperty } from '../../../common/http/validation/boolean-string';
 import { PageQuery } from '../../../common/http/pagination/page';
 import { ExpectedConfigDto, PromoteDto } from '../../environments/promotions.dto';
 import { ChecksProperty, IgnoreProperty, RequireWorkProperty, StagesProperty } from './stages.dto';
-import { hashProperty, timestampProperty, changeRequestStates } from './change-request.dto';
-import type { PublicChangeRequestState } from './change-request.dto';
+import {
+  changeRequestStates,
+  hashProperty,
+  type PublicChangeRequestState,
+  timestampProperty,
+} from './change-request.dto';
 import { ChangeIntentDto, ConfirmProperty } from '../../../content/write-gate/change-intent.dto';
 import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../../common/http/validation/bounds';
 

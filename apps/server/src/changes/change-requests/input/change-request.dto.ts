@@ -2,23 +2,24 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import type { JsonValue, Warning } from '@config-guardian/values';
 import { secretNameProperty } from '../../../content/secrets/secrets.dto';
 import { patchProperty } from '../../changesets/changesets.dto';
-import { LinkedConfigsProperty } from '../../changesets/linked-configs.dto';
-import type { LinkedConfigDto } from '../../changesets/linked-configs.dto';
+import { type LinkedConfigDto, LinkedConfigsProperty } from '../../changesets/linked-configs.dto';
 import { nameSchema } from '../../../common/http/validation/is-name';
 import { InputErrorDto } from '../../../common/http/problem-docs';
 import { nameProperty } from '../../../common/http/stamped.dto';
 import type { RevisionOperation } from '../../../content/configs/tables/config-revision.entity';
-import { ChangeDto } from '../../../content/configs/history/config-revisions.dto';
+import { ChangeDto, ContentRemovedProperty } from '../../../content/configs/history/config-revisions.dto';
 import { configContentProperty, keyProperty, versionProperty } from '../../../content/configs/configs.dto';
-import { skippedProperty, unmergedProperty } from '../../environments/promotions.dto';
-import type { SkippedConfigDto, UnmergedTextDto } from '../../environments/promotions.dto';
+import {
+  type SkippedConfigDto,
+  skippedProperty,
+  unmergedProperty,
+  type UnmergedTextDto,
+} from '../../environments/promotions.dto';
 import type { IgnorableSignal } from '../../../content/write-gate/stages.rules';
 import { ignoreSchema, PrometheusCheckDto, requireWorkSchema, StageDto } from './stages.dto';
 import { AnyJson } from '../../../content/schemas/any-json';
 import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../../../content/schemas/named-schema';
-import { requestEventTypes } from '../../../content/pending-changes/request-event.entity';
-import type { RequestEventType } from '../../../content/pending-changes/request-event.entity';
-import { ContentRemovedProperty } from '../../../content/configs/history/config-revisions.dto';
+import { type RequestEventType, requestEventTypes } from '../../../content/pending-changes/request-event.entity';
 import type { RemovalReason } from '../../../storage/database/columns';
 import { WarningsProperty } from '../../../common/http/warnings.dto';
 

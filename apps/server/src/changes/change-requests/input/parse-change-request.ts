@@ -1,6 +1,5 @@
-import type { RequestOptions } from '../../../content/write-gate/change-intent.rules';
 import { ignoredWork, ignoreOf } from '../../../content/write-gate/stages.rules';
-import { optionsOf } from '../../../content/write-gate/change-intent.rules';
+import { optionsOf, type RequestOptions } from '../../../content/write-gate/change-intent.rules';
 import { parseRfc3339 } from '../../../storage/audit/rfc3339';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { PromoteDto } from '../../environments/promotions.dto';

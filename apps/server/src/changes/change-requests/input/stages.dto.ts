@@ -1,10 +1,8 @@
 import { applyDecorators } from '@nestjs/common';
-import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import type { ApiPropertyOptions } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional, type ApiPropertyOptions } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsBoolean, IsInt, IsNumber, IsOptional, Max, Min } from 'class-validator';
 import { IsName, nameSchema } from '../../../common/http/validation/is-name';
-import { ignorableSignals } from '../../../content/write-gate/stages.rules';
-import type { Check, Stage } from '../../../content/write-gate/stages.rules';
+import { type Check, ignorableSignals, type Stage } from '../../../content/write-gate/stages.rules';
 import { IsNonEmptyStringUpTo } from '../../../common/http/validation/bounds';
 import { parseField, rejectField } from '../../changesets/body-fields';
 

@@ -6,8 +6,7 @@ import type { StateView } from '../../../storage/consensus/state/state';
 import { actorName } from '../../../access/roles/actor-name.rules';
 import { memberIdsOf } from '../../../access/roles/members.rules';
 import { includesRole } from '../../../access/roles/role.rules';
-import type { NamedTeam } from '../../../access/roles/team.rules';
-import { isTeamMember, nameTeams } from '../../../access/roles/team.rules';
+import { isTeamMember, type NamedTeam, nameTeams } from '../../../access/roles/team.rules';
 import { teamRoles } from '../../../access/roles/teams.table';
 import { userGroups } from '../../../access/users/user-groups.table';
 import { users } from '../../../access/users/users.table';
@@ -18,10 +17,11 @@ import {
   approvalsNeeded,
   hasRequiredRoles,
   missingApprovalsOf,
+  type ProjectApprovals,
+  type RequiredRole,
   requiredRolesOf,
   reviewableProjectsOf,
 } from '../../../content/write-gate/change-request.rules';
-import type { ProjectApprovals, RequiredRole } from '../../../content/write-gate/change-request.rules';
 
 interface Review {
   readonly requiredRoles: readonly RequiredRole[];

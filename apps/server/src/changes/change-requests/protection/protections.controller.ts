@@ -6,13 +6,13 @@ import { Ctx } from '../../../common/http/decorators';
 import type { RequestContext } from '../../../common/http/request-context';
 import { AllowManageTokens, Executes, AllowApiTokens, Requires } from '../../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
-import type { Protection } from '../../../access/projects/protection.rules';
 import {
   defaultProtection,
   isWeaker,
-  protectionOf,
   listedApproversOf,
   listedTeamIdsOf,
+  type Protection,
+  protectionOf,
 } from '../../../access/projects/protection.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { nameTeams } from '../../../access/roles/team.rules';

@@ -8,13 +8,15 @@ import { SecretsService } from '../../../content/secrets/secrets.service';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
-import type { OpenRotation } from '../commands/open-rotation.command';
-import { findReplacedRotations, openRotation, openRotationV2 } from '../commands/open-rotation.command';
-import type { PublishRotation } from '../commands/publish-rotation.command';
-import { publishRepeatedRotation, publishRotation } from '../commands/publish-rotation.command';
+import {
+  findReplacedRotations,
+  type OpenRotation,
+  openRotation,
+  openRotationV2,
+} from '../commands/open-rotation.command';
+import { publishRepeatedRotation, type PublishRotation, publishRotation } from '../commands/publish-rotation.command';
 import { parseRolloutOptions } from '../input/parse-change-request';
-import { requireNoStages, requirePublishableRotation } from '../rules/rotation.rules';
-import type { PendingRotation } from '../rules/rotation.rules';
+import { type PendingRotation, requireNoStages, requirePublishableRotation } from '../rules/rotation.rules';
 import type { CreateRotationDto } from '../input/rotations.dto';
 import { findRotationWarnings } from '../../../content/secrets/rotation-warnings';
 import { secretOf } from '../../../content/secret-values/secret.rules';

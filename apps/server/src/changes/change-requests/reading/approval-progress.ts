@@ -1,9 +1,9 @@
 import type { Caller } from '../../../common/caller';
 import type { StateView } from '../../../storage/consensus/state/state';
-import type { ProjectApprovals } from '../../../content/write-gate/change-request.rules';
 import {
   authorsOf,
   missingApprovalsOf,
+  type ProjectApprovals,
   requiredRolesOf,
   reviewableProjectsOf,
 } from '../../../content/write-gate/change-request.rules';

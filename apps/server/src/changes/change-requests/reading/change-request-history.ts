@@ -1,5 +1,4 @@
-import { In } from 'typeorm';
-import type { EntityManager } from 'typeorm';
+import { type EntityManager, In } from 'typeorm';
 import { ChangesetItemEntity } from '../../changesets/tables/changeset-item.entity';
 import type { VisibleProjects } from '../../changesets/visible-projects';
 import { ConfigRevisionEntity } from '../../../content/configs/tables/config-revision.entity';

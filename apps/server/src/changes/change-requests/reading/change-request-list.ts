@@ -11,8 +11,13 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { requireMember } from '../../../access/roles/roles.permissions';
 import type { ListRequestsQuery } from '../input/change-request-input.dto';
-import { toClosedView, toActiveView, mayNeedActionFrom, needsActionFrom } from './change-request-view';
-import type { ViewContext } from './change-request-view';
+import {
+  mayNeedActionFrom,
+  needsActionFrom,
+  toActiveView,
+  toClosedView,
+  type ViewContext,
+} from './change-request-view';
 import type { RequestDto } from '../input/change-request.dto';
 import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import { changeRequestsOf } from '../../../content/write-gate/change-request.rules';

@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { JsonText, isSafeguardError } from '@config-guardian/values';
+import { isSafeguardError, JsonText, type Warning } from '@config-guardian/values';
 import { setImmediate } from 'node:timers/promises';
-import type { Warning } from '@config-guardian/values';
 import { diffContents } from '../../../content/configs/diff/text-diff';
 import { findReferencingConfigs } from '../../../content/configs/secret-usage';
 import { rotationOf } from '../../../content/secrets/secret-protection.rules';

@@ -1,6 +1,10 @@
 import type { Caller } from '../../../common/caller';
-import { isAcknowledgedIn, mayReviewAll, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
-import type { RequiredRole } from '../../../content/write-gate/change-request.rules';
+import {
+  isAcknowledgedIn,
+  mayReviewAll,
+  type RequiredRole,
+  requiredRolesOf,
+} from '../../../content/write-gate/change-request.rules';
 import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import type { StateView } from '../../../storage/consensus/state/state';
 

@@ -1,6 +1,5 @@
 import { findAuthorProblem } from '../../changesets/publication.rules';
-import { hasRestrictedToken } from '../../../common/caller';
-import type { Caller } from '../../../common/caller';
+import { type Caller, hasRestrictedToken } from '../../../common/caller';
 import { reject } from '../../../common/problems/rejected';
 import type { StateView } from '../../../storage/consensus/state/state';
 import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';

@@ -7,10 +7,10 @@ import type { ChangeRequestEntity } from '../../../content/pending-changes/chang
 import {
   deletedProjectProblem,
   recordEvent,
+  type RequiredRole,
   requiredRolesOf,
   setTimer,
 } from '../../../content/write-gate/change-request.rules';
-import type { RequiredRole } from '../../../content/write-gate/change-request.rules';
 import { changeRequestProjects, changeRequests } from '../../../content/pending-changes/change-request.table';
 
 /**

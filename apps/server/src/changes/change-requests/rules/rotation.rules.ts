@@ -7,8 +7,7 @@ import type { ConfigEntity } from '../../../content/configs/tables/config.entity
 import type { PendingSecretEntity } from '../../../content/secret-values/pending-secret.entity';
 import { secrets, pendingSecrets } from '../../../content/secret-values/secrets.table';
 import type { SecretName } from '../../../content/secrets/commands/put-secret.command';
-import { rotationOf, findStagesRejection } from '../../../content/secrets/secret-protection.rules';
-import type { Rotation } from '../../../content/secrets/secret-protection.rules';
+import { findStagesRejection, type Rotation, rotationOf } from '../../../content/secrets/secret-protection.rules';
 import { requireChangeRequest, requireRoles, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
 import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';

@@ -4,8 +4,7 @@ import { reject, Rejected } from '../../../common/problems/rejected';
 import { configs } from '../../../content/configs/tables/configs.table';
 import type { ApplyContext } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
-import { decideWrite } from '../../../content/write-gate/write-policy.rules';
-import type { ChangesetCircumstances } from '../../../content/write-gate/write-policy.rules';
+import { type ChangesetCircumstances, decideWrite } from '../../../content/write-gate/write-policy.rules';
 import { enforceCopyLimits } from '../../../content/configs/copies/copy-limits.rules';
 import { requireNoCopies, requireNotCopy } from '../../../content/configs/copies/copy.rules';
 

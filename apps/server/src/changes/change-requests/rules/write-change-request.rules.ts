@@ -1,5 +1,9 @@
-import { requireExpectedVersion, requireRoleForOperation, roleForOperation } from '../../changesets/changeset.rules';
-import type { PlannedOperation } from '../../changesets/changeset.rules';
+import {
+  type PlannedOperation,
+  requireExpectedVersion,
+  requireRoleForOperation,
+  roleForOperation,
+} from '../../changesets/changeset.rules';
 import { tryEach } from '../../changesets/item-errors';
 import { hashChangeRequest, type RequestedChange } from '../../changesets/publication.rules';
 import type { Caller } from '../../../common/caller';
@@ -17,15 +21,15 @@ import { changeRequestItems } from './change-request-items.table';
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
 import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import {
-  minVersionForApprovalsByProject,
   authorsOf,
-  maxChangeRequests,
-  requiredRolesOf,
   changeRequestsOf,
   joinIds,
+  maxChangeRequests,
+  minVersionForApprovalsByProject,
+  type RequiredRole,
+  requiredRolesOf,
   setTimer,
 } from '../../../content/write-gate/change-request.rules';
-import type { RequiredRole } from '../../../content/write-gate/change-request.rules';
 import { changeRequests, changeRequestProjects } from '../../../content/pending-changes/change-request.table';
 import { requireStageable, requireSafeguards } from './staged-request.rules';
 

@@ -1,8 +1,7 @@
 // All versions of `changeset.apply`. Versions 1, 2 and 4 apply a changeset, 3 and 5 expire a temporary change, and 7
 // restores last good values. Old versions stay, because logs contain them. `since` is a different number: the cluster
 // version that a command needs. Until the cluster reaches it, the command in `before` is proposed instead.
-import { itemFieldsOf } from '../../../content/write-gate/change-intent.rules';
-import type { IntentFields } from '../../../content/write-gate/change-intent.rules';
+import { type IntentFields, itemFieldsOf } from '../../../content/write-gate/change-intent.rules';
 import { recordEmergencyWrite } from '../../../content/write-gate/emergency-writes.rules';
 import type { AuthorizedContext } from '../../../content/write-gate/enforce-protection.rules';
 import { bundleConfigEvents } from '../../../content/configs/bundle-events.rules';
@@ -12,21 +11,21 @@ import { checkProjectRole } from '../../../access/projects/projects.permissions'
 import { anyUser } from '../../../access/users/users.permissions';
 import type { AppliedChangeset, AppliedItem, ApplyChangeset } from '../changeset-payload';
 import {
-  enforceItemCopyLimits,
-  isNoOpItem,
+  appendSummaryHash,
+  type ChangesetItem,
   commandByOperation,
-  hashProjectIds,
+  enforceItemCopyLimits,
   hashChangeset,
-  renumberBaseVersion,
-  requireExpectedVersion,
-  requireBaseItemWrites,
-  requireRoleForOperation,
+  hashProjectIds,
+  isNoOpItem,
   lastVersionOf,
   projectsOf,
   qualifiedKeyOf,
-  appendSummaryHash,
+  renumberBaseVersion,
+  requireBaseItemWrites,
+  requireExpectedVersion,
+  requireRoleForOperation,
 } from '../changeset.rules';
-import type { ChangesetItem } from '../changeset.rules';
 import { changesetItems, changesets, rejectedChangesets } from '../tables/changesets.table';
 import { tryEach } from '../item-errors';
 import {

@@ -11,18 +11,20 @@ import {
   isJsonObject,
   isSameJsonValue,
   jsonText,
+  type JsonValue,
   maxQuotedLength,
+  type MaybeJson,
   mergesByLines,
   mergeTextContents,
   parseStored,
   PatchMismatch,
+  type PatchStep,
   setOwnField,
   shorten,
   textOf,
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
-import type { JsonValue, MaybeJson, PatchStep } from '@config-guardian/values';
 import type { InputError } from '../../../common/problems/rejected';
 
 export const maxPatchOperations = 1_000;

@@ -2,11 +2,9 @@
 // - A takeover overwrites the 50 while the change is active, so the 10 is never restored.
 // - A "revival" writes the 50 again, without an expiry, after an "ending write" (an expiry, undo or takeover).
 // An "inverse" holds the edits that restore the original values. `item.planned` is set if the write is an undo.
-import { Injectable } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import type { OnModuleInit } from '@nestjs/common';
-import { createExpiryRisk, createWarning, formatConfigPath } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { createExpiryRisk, createWarning, formatConfigPath, type Warning } from '@config-guardian/values';
 import { changeRequests } from '../../../content/pending-changes/change-request.table';
 import { temporaryValuesOf } from '../../../content/write-gate/temporary-values.rules';
 import type { RequestContext } from '../../../common/http/request-context';

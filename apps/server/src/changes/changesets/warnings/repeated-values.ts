@@ -1,5 +1,4 @@
-import { getOwnField, isJsonObject, isSameJsonValue, parseContent } from '@config-guardian/values';
-import type { MaybeJson } from '@config-guardian/values';
+import { getOwnField, isJsonObject, isSameJsonValue, type MaybeJson, parseContent } from '@config-guardian/values';
 
 /** An earlier change led from `original` to `candidate`, and a new one leads from `before` to `after`. */
 type Contents = Readonly<Record<'original' | 'candidate' | 'before' | 'after', string | null>>;

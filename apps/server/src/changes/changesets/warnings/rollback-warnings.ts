@@ -1,7 +1,5 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
-import { createWarning } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { createWarning, type Warning } from '@config-guardian/values';
 import { ConfigHistory } from '../../../content/configs/history/config-history';
 import { lastChangeIndexOf } from '../../../content/configs/config.rules';
 import { secretsEnabled } from '../../../content/secret-values/secret.rules';

@@ -1,7 +1,5 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
-import { createWarning, ignoresAnotherSignal } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { createWarning, ignoresAnotherSignal, type Warning } from '@config-guardian/values';
 import { configs } from '../../../content/configs/tables/configs.table';
 import { riskJobs } from '../../../content/configs/warnings/risk-jobs';
 import { keysOf, rolloutOfConfig } from '../../../content/write-gate/rollout.rules';

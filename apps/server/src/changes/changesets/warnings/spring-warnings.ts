@@ -1,5 +1,4 @@
-import { beforeDeadline } from '../../../common/deadline';
-import type { Deadline } from '../../../common/deadline';
+import { beforeDeadline, type Deadline } from '../../../common/deadline';
 import type { RequestContext } from '../../../common/http/request-context';
 import { reject } from '../../../common/problems/rejected';
 import { hintJobs, mayHaveDuplicateProperties } from '../../../content/configs/warnings/hint-jobs';

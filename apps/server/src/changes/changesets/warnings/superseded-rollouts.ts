@@ -8,8 +8,7 @@ import { rollouts } from '../../../content/pending-changes/rollouts.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { contentJobs } from '../content-jobs';
-import { haltedItemsSql } from './rollout-warnings';
-import type { HaltedItem } from './rollout-warnings';
+import { type HaltedItem, haltedItemsSql } from './rollout-warnings';
 
 /**
  * A halted rollout is superseded once later changes have set every field that it changes. Its change request stays

@@ -1,5 +1,4 @@
-import { inverseOf, serializeOrNull } from '@config-guardian/values';
-import type { JsonValue, MaybeJson } from '@config-guardian/values';
+import { inverseOf, type JsonValue, type MaybeJson, serializeOrNull } from '@config-guardian/values';
 import { findUntouchedPath } from './untouched-values';
 
 const find = (original: MaybeJson, before: JsonValue, after: JsonValue, writtenPaths?: readonly string[]) =>

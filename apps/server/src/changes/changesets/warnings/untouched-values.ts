@@ -9,8 +9,10 @@ import {
   fieldOf,
   hasFields,
   isJsonArray,
+  type JsonValue,
   lineEdits,
   maxQuotedLength,
+  type MaybeJson,
   mergesByLines,
   parseContent,
   parseInverse,
@@ -20,7 +22,6 @@ import {
   StructuralIds,
   textOf,
 } from '@config-guardian/values';
-import type { JsonValue, MaybeJson } from '@config-guardian/values';
 import type { TakeoverInput } from '../temporary-paths';
 
 /** Three versions of the value at one path. Undefined means that there is no value. */

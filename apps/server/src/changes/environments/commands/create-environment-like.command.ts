@@ -4,10 +4,14 @@ import { requireUnambiguousName } from '../../../access/projects/project-names';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
-import type { Inheritance, ProjectCopy } from '../project-copy.rules';
-import { copySettings, inheritSettings, withInheritance } from '../project-copy.rules';
-import type { CreateEnvironment } from './create-environment.command';
-import { addEnvironment } from './create-environment.command';
+import {
+  copySettings,
+  type Inheritance,
+  inheritSettings,
+  type ProjectCopy,
+  withInheritance,
+} from '../project-copy.rules';
+import { addEnvironment, type CreateEnvironment } from './create-environment.command';
 
 export interface CreateEnvironmentLike extends CreateEnvironment {
   /** Another environment of the same base project. */

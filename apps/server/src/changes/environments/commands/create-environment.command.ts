@@ -1,6 +1,5 @@
 import { reject } from '../../../common/problems/rejected';
-import type { ApplyContext } from '../../../storage/consensus/command';
-import { defineCommand } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import { stampCreation } from '../../../storage/consensus/stamp';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import {
@@ -16,8 +15,7 @@ import { apiKeys, environments, projects } from '../../../access/projects/projec
 import { requireUnambiguousName } from '../../../access/projects/project-names';
 import { copyRoles } from '../../../access/roles/copy-roles.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
-import { inheritSettings, withInheritance } from '../project-copy.rules';
-import type { Inheritance } from '../project-copy.rules';
+import { type Inheritance, inheritSettings, withInheritance } from '../project-copy.rules';
 
 export interface CreateEnvironment {
   /** The base project. */

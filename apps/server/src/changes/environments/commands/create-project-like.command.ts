@@ -7,11 +7,9 @@ import { protectionOf } from '../../../access/projects/protection.rules';
 import { countRoles } from '../../../access/roles/copy-roles.rules';
 import { listNames } from '../../../common/problems/list-names';
 import { reject } from '../../../common/problems/rejected';
-import type { ApplyContext } from '../../../storage/consensus/command';
-import { defineCommand } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
-import type { CopiedEnvironment, ProjectCopy } from '../project-copy.rules';
-import { copySettings, projectCopier } from '../project-copy.rules';
+import { type CopiedEnvironment, copySettings, projectCopier, type ProjectCopy } from '../project-copy.rules';
 import { addEnvironment } from './create-environment.command';
 
 /** Bounds the time that `apply` takes, which grows with the number of environments times the number of members. */

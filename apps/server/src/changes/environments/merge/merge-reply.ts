@@ -1,8 +1,7 @@
 import { inBatches } from '../../../common/batches';
 import { defineJobs } from '../../../common/threads/jobs';
 import { mapInSlices } from '../../../common/time-slicer';
-import { findShared, mergeTexts } from './merge-texts';
-import type { MergedTexts, MergeRequest, OverrideText } from './merge-texts';
+import { findShared, type MergedTexts, type MergeRequest, mergeTexts, type OverrideText } from './merge-texts';
 
 /**
  * A merge result as sent by the worker thread. The overrides are sent as batches of JSON, because receiving 100,000

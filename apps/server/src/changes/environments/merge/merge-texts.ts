@@ -9,19 +9,20 @@ import {
   isAtOrBelow,
   JsonText,
   jsonText,
+  type MaybeJson,
   mergeDocuments,
   mergeTextContents,
+  type Override,
   overridesIn,
   parseContent,
+  type PatchStep,
   promoteLines,
   StructuralIds,
   textOf,
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
-import type { MaybeJson, Override, PatchStep } from '@config-guardian/values';
-import { permanentContentOf } from '../../../content/configs/permanent-content';
-import type { TemporaryContent } from '../../../content/configs/permanent-content';
+import { permanentContentOf, type TemporaryContent } from '../../../content/configs/permanent-content';
 
 export type TextMode = 'whole' | 'merge' | 'keep-conflicts';
 

@@ -2,15 +2,13 @@ import { projects } from '../../../access/projects/projects.table';
 import { reject } from '../../../common/problems/rejected';
 import { versionsErased } from '../../../content/configs/config.events';
 import { describeProject } from '../../../content/configs/copies/copy.rules';
-import { defineCommand } from '../../../storage/consensus/command';
-import type { ApplyContext } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { shareRecords } from '../../../content/configs/tables/configs.table';
 import { dependenciesInState, markVersionsRemoved } from '../retention.rules';
 import { copyErasures } from '../retention.table';
 import { toRanges } from '../version-ranges';
-import { eraseVersions } from './erase-versions.command';
-import type { EraseVersions } from './erase-versions.command';
+import { eraseVersions, type EraseVersions } from './erase-versions.command';
 
 /** The versions of a consumer's config that are copies of the erased versions. */
 export interface CopiedVersions {

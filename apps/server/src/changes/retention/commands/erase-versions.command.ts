@@ -10,12 +10,13 @@ import { requireProject } from '../../../access/projects/project.rules';
 import { systemAdmin } from '../../../access/users/users.permissions';
 import {
   activeRequestsOf,
+  type CheckedRemoval,
   dependenciesInState,
+  type Dependency,
   isCheckOutdated,
   removeContents,
   undoWindowOf,
 } from '../retention.rules';
-import type { CheckedRemoval, Dependency } from '../retention.rules';
 import { redactedHash } from '../retention.table';
 import { toRanges } from '../version-ranges';
 

@@ -2,12 +2,10 @@ import type { ConfigName } from '../../../common/config-name';
 import { lastVersionOf } from '../../changesets/changeset.rules';
 import { configSubject } from '../../../content/configs/config.rules';
 import { configs } from '../../../content/configs/tables/configs.table';
-import { includesVersion } from '../../../content/configs/removed-versions.rules';
-import type { VersionRange } from '../../../content/configs/removed-versions.rules';
+import { includesVersion, type VersionRange } from '../../../content/configs/removed-versions.rules';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
-import { dependenciesInState, isCheckOutdated, removeContents } from '../retention.rules';
-import type { CheckedRemoval } from '../retention.rules';
+import { type CheckedRemoval, dependenciesInState, isCheckOutdated, removeContents } from '../retention.rules';
 import { retentionPolicies } from '../retention.table';
 
 export interface PruneVersions extends CheckedRemoval {

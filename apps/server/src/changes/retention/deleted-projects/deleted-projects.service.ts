@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { projects } from '../../../access/projects/projects.table';
-import type { Page, PageQuery } from '../../../common/http/pagination/page';
-import { parseCursorIndex, toPage } from '../../../common/http/pagination/page';
+import { type Page, type PageQuery, parseCursorIndex, toPage } from '../../../common/http/pagination/page';
 import type { RequestContext } from '../../../common/http/request-context';
 import { reject } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';

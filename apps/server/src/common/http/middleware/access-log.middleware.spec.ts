@@ -1,7 +1,5 @@
-import type { RequestHandler } from 'express';
-import express from 'express';
-import { connect } from 'node:net';
-import type { AddressInfo, Server } from 'node:net';
+import express, { type RequestHandler } from 'express';
+import { type AddressInfo, connect, type Server } from 'node:net';
 import type { PinoLogger } from 'nestjs-pino';
 import request from 'supertest';
 import { accessLog } from './access-log.middleware';

@@ -1,8 +1,7 @@
 import type { Request, RequestHandler, Response } from 'express';
 import type { IncomingHttpHeaders, ServerResponse } from 'node:http';
 import type { PinoLogger } from 'nestjs-pino';
-import type { TraceIds } from '../../tracing';
-import { tracing } from '../../tracing';
+import { type TraceIds, tracing } from '../../tracing';
 import { traceIdFromHeaders } from '../traceparent';
 import { redactPath } from '../redact-path';
 import type { ContextRequest } from '../request-context';

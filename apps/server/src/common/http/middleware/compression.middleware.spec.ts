@@ -1,5 +1,4 @@
-import type { RequestHandler } from 'express';
-import express from 'express';
+import express, { type RequestHandler } from 'express';
 import request from 'supertest';
 import { compressionMiddleware } from './compression.middleware';
 

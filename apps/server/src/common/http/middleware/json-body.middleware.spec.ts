@@ -1,7 +1,6 @@
 import express from 'express';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { Server } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { sendRaw } from '../../../../../../test/support/http/raw-http';

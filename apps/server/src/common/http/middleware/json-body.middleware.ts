@@ -1,5 +1,4 @@
-import express from 'express';
-import type { NextFunction, Request, RequestHandler, Response } from 'express';
+import express, { type NextFunction, type Request, type RequestHandler, type Response } from 'express';
 import { readLargeBody, largeBodyBytes } from '../../json/large-body-parser';
 import { readBody } from '../../json/read-body';
 import { Rejected } from '../../problems/rejected';

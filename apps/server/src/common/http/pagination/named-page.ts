@@ -1,5 +1,4 @@
-import type { Page, SearchQuery } from './page';
-import { rowsContaining, decodeCursor, toPage } from './page';
+import { decodeCursor, type Page, rowsContaining, type SearchQuery, toPage } from './page';
 
 /** Describes how to list, search and present named rows. */
 export interface NamedRows<Row, Item> {

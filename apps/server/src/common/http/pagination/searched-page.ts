@@ -1,6 +1,5 @@
 import { jsonText } from '@config-guardian/values';
-import type { Page, PageLimits } from './page';
-import { encodeCursor } from './page';
+import { encodeCursor, type Page, type PageLimits } from './page';
 
 /** A key that a search examined, and the item found there, if any. */
 export interface SearchResult<Item> {

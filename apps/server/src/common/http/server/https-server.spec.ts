@@ -1,7 +1,6 @@
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { connect } from 'node:tls';
-import type { ConnectionOptions } from 'node:tls';
+import { connect, type ConnectionOptions } from 'node:tls';
 import { aCertificateAuthority } from '../../../../../../libs/raft-node/test/test-certificates';
 import { httpsOptions } from './https-server';
 

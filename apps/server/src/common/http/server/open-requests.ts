@@ -2,8 +2,7 @@ import type { Request, Response } from 'express';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { Rejected } from '../../problems/rejected';
 import { sendProblem } from '../problem-details.filter';
-import type { Slot } from '../../dense-set';
-import { DenseSet } from '../../dense-set';
+import { DenseSet, type Slot } from '../../dense-set';
 import type { Socket } from 'node:net';
 
 interface ResponseEnd {

@@ -1,6 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import express from 'express';
-import type { Request } from 'express';
+import express, { type Request } from 'express';
 import { parseTrustProxy } from '../../settings/trust-proxy';
 import { createClientAddressResolver } from './trusted-proxy';
 

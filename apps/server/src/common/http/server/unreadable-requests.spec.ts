@@ -1,14 +1,10 @@
 import express from 'express';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { Server } from 'node:http';
-import { connect } from 'node:net';
-import type { AddressInfo, Socket } from 'node:net';
+import { createServer, type Server } from 'node:http';
+import { type AddressInfo, connect, type Socket } from 'node:net';
 import type { PinoLogger } from 'nestjs-pino';
-import { readResponse, sendRaw } from '../../../../../../test/support/http/raw-http';
-import type { RawResponse } from '../../../../../../test/support/http/raw-http';
-import { problems } from '../../problems/problems';
-import type { ProblemCode } from '../../problems/problems';
+import { type RawResponse, readResponse, sendRaw } from '../../../../../../test/support/http/raw-http';
+import { type ProblemCode, problems } from '../../problems/problems';
 import { contextMiddleware } from '../middleware/context.middleware';
 import { jsonBodyMiddleware } from '../middleware/json-body.middleware';
 import { handleUnreadableRequests } from './unreadable-requests';

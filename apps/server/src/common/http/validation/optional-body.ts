@@ -1,5 +1,4 @@
-import { applyDecorators, Body } from '@nestjs/common';
-import type { PipeTransform, Type } from '@nestjs/common';
+import { applyDecorators, Body, type PipeTransform, type Type } from '@nestjs/common';
 import { ApiBody } from '@nestjs/swagger';
 import { StrictValidationPipe } from './strict-validation.pipe';
 

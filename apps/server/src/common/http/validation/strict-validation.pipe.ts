@@ -1,9 +1,7 @@
 import type { ArgumentMetadata, PipeTransform, Type } from '@nestjs/common';
 import { plainToInstance } from 'class-transformer';
-import { getMetadataStorage, validateSync } from 'class-validator';
-import type { ValidationError } from 'class-validator';
-import type { InputError } from '../../problems/rejected';
-import { reject } from '../../problems/rejected';
+import { getMetadataStorage, validateSync, type ValidationError } from 'class-validator';
+import { type InputError, reject } from '../../problems/rejected';
 import { pointerOf } from '@config-guardian/values';
 import { limitErrors } from '../../problems/input-errors';
 

@@ -4,8 +4,15 @@ import { defineCommand } from '../../../storage/consensus/command';
 import { stampCreation } from '../../../storage/consensus/stamp';
 import { configCreator } from '../config-creation.rules';
 import { configCreated } from '../config.events';
-import type { ValidatedContent, ConfigSummary } from '../config.rules';
-import { appendRevision, configSubject, configSummary, firstVersionOf, requireStillValid } from '../config.rules';
+import {
+  appendRevision,
+  configSubject,
+  type ConfigSummary,
+  configSummary,
+  firstVersionOf,
+  requireStillValid,
+  type ValidatedContent,
+} from '../config.rules';
 import { configs, configTombstones } from '../tables/configs.table';
 
 export interface CreateConfig extends ValidatedContent {

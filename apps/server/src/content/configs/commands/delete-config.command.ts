@@ -3,8 +3,13 @@ import type { Precondition } from '../../../common/http/precondition';
 import { defineCommand } from '../../../storage/consensus/command';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { configDeleted } from '../config.events';
-import { appendRevision, configSubject, requireConfig, requireConfigPrecondition } from '../config.rules';
-import type { WriteOptions } from '../config.rules';
+import {
+  appendRevision,
+  configSubject,
+  requireConfig,
+  requireConfigPrecondition,
+  type WriteOptions,
+} from '../config.rules';
 import { configs, configTombstones } from '../tables/configs.table';
 
 export interface DeleteConfig extends Precondition, WriteOptions {

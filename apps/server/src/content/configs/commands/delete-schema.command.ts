@@ -6,8 +6,7 @@ import { nameOfDeletedSchema, requireUnreferenced, requireSchema } from '../../s
 import { schemaAdmin } from '../../schemas/schemas.permissions';
 import { schemas } from '../../schemas/schemas.table';
 import { requireUnused } from '../schema-changes/schema-change.rules';
-import type { DeleteSchema, SchemaDeletion } from './hard-delete-schema.command';
-import { hardDeleteSchema } from './hard-delete-schema.command';
+import { type DeleteSchema, hardDeleteSchema, type SchemaDeletion } from './hard-delete-schema.command';
 
 /**
  * Soft-deletes a schema. `restoreSchema` can restore it with its versions for one day, after which `removeSchema`

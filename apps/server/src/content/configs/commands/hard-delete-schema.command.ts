@@ -1,5 +1,4 @@
-import type { Precondition } from '../../../common/http/precondition';
-import { checkPrecondition } from '../../../common/http/precondition';
+import { checkPrecondition, type Precondition } from '../../../common/http/precondition';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import type { OptionalNote } from '../../../storage/consensus/command-note';

@@ -4,14 +4,15 @@ import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { configRolledBack } from '../config.events';
-import type { ValidatedContent, ConfigSummary } from '../config.rules';
 import {
   appendRevision,
   configSubject,
+  type ConfigSummary,
   configSummary,
   putNextVersion,
   requireConfig,
   requireConfigPrecondition,
+  type ValidatedContent,
 } from '../config.rules';
 import { enforceServedSize } from '../copies/served-size.rules';
 import { enforceComparisonLimit } from '../comparison-limit.rules';

@@ -1,17 +1,17 @@
-import type { Precondition } from '../../../common/http/precondition';
-import { checkPrecondition } from '../../../common/http/precondition';
+import { checkPrecondition, type Precondition } from '../../../common/http/precondition';
 import { defineCommand } from '../../../storage/consensus/command';
 import type { OptionalNote } from '../../../storage/consensus/command-note';
 import { stampChange } from '../../../storage/consensus/stamp';
 import { schemaUpdated } from '../../schemas/schema.events';
-import type { SchemaSummary, SchemaVersionRef } from '../../schemas/schema.rules';
 import {
   appendVersion,
   requireFreeName,
   requireFreeUri,
-  requireUnreferenced,
   requireSchema,
   requireUnchanged,
+  requireUnreferenced,
+  type SchemaSummary,
+  type SchemaVersionRef,
   summaryOf,
   writeReferences,
 } from '../../schemas/schema.rules';

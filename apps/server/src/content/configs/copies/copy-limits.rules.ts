@@ -2,8 +2,7 @@
 import type { ConfigName } from '../../../common/config-name';
 import { reject } from '../../../common/problems/rejected';
 import type { StateView } from '../../../storage/consensus/state/state';
-import { secretNamesOf } from '../../secret-values/secret.rules';
-import type { SecretVersionsField } from '../../secret-values/secret.rules';
+import { secretNamesOf, type SecretVersionsField } from '../../secret-values/secret.rules';
 import { configsOwnedBy, temporaryValuesOf } from '../../write-gate/temporary-values.rules';
 import type { ConfigEntity } from '../tables/config.entity';
 import { configs } from '../tables/configs.table';

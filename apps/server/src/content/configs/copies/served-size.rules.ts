@@ -7,8 +7,7 @@ import { secretOf } from '../../secret-values/secret.rules';
 import { placeholdersIn } from '../../secret-values/templates';
 import type { ConfigEntity } from '../tables/config.entity';
 import { configs } from '../tables/configs.table';
-import { maxCopiedBytesPerEntry } from './copy-limits.rules';
-import type { CopiedWrite } from './copy-limits.rules';
+import { type CopiedWrite, maxCopiedBytesPerEntry } from './copy-limits.rules';
 import { allCopiesOf } from './copy.rules';
 
 interface ServedCopies {

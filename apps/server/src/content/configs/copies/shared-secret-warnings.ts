@@ -1,5 +1,4 @@
-import { createWarning } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { createWarning, type Warning } from '@config-guardian/values';
 import type { ConfigName } from '../../../common/config-name';
 import { listNames } from '../../../common/problems/list-names';
 import type { StateView } from '../../../storage/consensus/state/state';

@@ -1,8 +1,7 @@
 // The only code that writes copies. It bypasses the consumer's write gate, because the source's rules govern.
 import type { ConfigName } from '../../../common/config-name';
 import type { ApplyContext } from '../../../storage/consensus/command';
-import { noteOf } from '../../../storage/consensus/command-note';
-import type { OptionalNote } from '../../../storage/consensus/command-note';
+import { noteOf, type OptionalNote } from '../../../storage/consensus/command-note';
 import { stampChange, stampCreation } from '../../../storage/consensus/stamp';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { templatesField } from '../../secret-values/secret.rules';

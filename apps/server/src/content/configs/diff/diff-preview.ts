@@ -1,6 +1,15 @@
 // Builds the short diffs of history and activity. The functions are pure, and run on a worker thread if the input is large.
-import { diffJson, diffLines, jsonText, maxQuotedLength, parseStored, shorten, textOf } from '@config-guardian/values';
-import type { JsonValue, MaybeJson } from '@config-guardian/values';
+import {
+  diffJson,
+  diffLines,
+  jsonText,
+  type JsonValue,
+  maxQuotedLength,
+  type MaybeJson,
+  parseStored,
+  shorten,
+  textOf,
+} from '@config-guardian/values';
 import type { ShownChangeDto } from '../history/config-revisions.dto';
 
 /** The maximum number of changed values in a diff preview. */

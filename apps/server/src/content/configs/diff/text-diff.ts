@@ -1,10 +1,17 @@
-import type { JsonDiff, JsonValue } from '@config-guardian/values';
-import { diffJson, isJsonArray, isJsonObject, JsonText, jsonText, parseStored } from '@config-guardian/values';
+import {
+  diffJson,
+  isJsonArray,
+  isJsonObject,
+  type JsonDiff,
+  JsonText,
+  jsonText,
+  type JsonValue,
+  parseStored,
+} from '@config-guardian/values';
 import type { Deadline } from '../../../common/deadline';
 import { defineJobs } from '../../../common/threads/jobs';
 import { JobLimitError, JobStarvedError } from '../../../common/threads/worker-pool';
-import { previewDiff } from './diff-preview';
-import type { DiffPreview, PreviewRequest } from './diff-preview';
+import { type DiffPreview, previewDiff, type PreviewRequest } from './diff-preview';
 
 export interface DiffRequest {
   /** `before` and `after` are canonical JSON. */

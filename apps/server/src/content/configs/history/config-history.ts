@@ -1,7 +1,6 @@
 import { Inject, Injectable, StreamableFile } from '@nestjs/common';
 import type { Repository } from 'typeorm';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import type { RequestContext } from '../../../common/http/request-context';
 import type { ConfigName } from '../../../common/config-name';
 import { Deadline } from '../../../common/deadline';

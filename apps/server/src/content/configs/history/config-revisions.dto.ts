@@ -10,8 +10,7 @@ import { NamedSchemaDto, schemaNameProperty } from '../../schemas/named-schema';
 import { exampleSchemaId } from '../../schemas/schemas.dto';
 import { VersionsQuery } from '../../schemas/version-page';
 import type { RevisionOperation } from '../tables/config-revision.entity';
-import type { BooleanString } from '../../../common/http/validation/boolean-string';
-import { BooleanStringProperty } from '../../../common/http/validation/boolean-string';
+import { type BooleanString, BooleanStringProperty } from '../../../common/http/validation/boolean-string';
 import {
   hasTemplatesProperty,
   baseVersionDescription,

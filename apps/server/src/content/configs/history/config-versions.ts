@@ -1,13 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { Deadline } from '../../../common/deadline';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { templatesField } from '../../secret-values/secret.rules';
 import { configs } from '../tables/configs.table';
-import { requireNotRemoved } from '../removed-versions.rules';
-import type { Removable } from '../removed-versions.rules';
+import { type Removable, requireNotRemoved } from '../removed-versions.rules';
 
 export interface ConfigVersion extends Removable {
   /** Canonical JSON, or null for a deletion. */

@@ -1,8 +1,7 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { Matches } from 'class-validator';
 import { ReadQuery } from '../../../common/http/read-query';
-import type { BooleanString } from '../../../common/http/validation/boolean-string';
-import { BooleanStringProperty } from '../../../common/http/validation/boolean-string';
+import { type BooleanString, BooleanStringProperty } from '../../../common/http/validation/boolean-string';
 import { RevisionDto } from './config-revisions.dto';
 
 const exampleId = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';

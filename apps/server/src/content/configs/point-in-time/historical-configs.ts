@@ -3,8 +3,7 @@ import type { RequestContext } from '../../../common/http/request-context';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { baseVersionOf } from '../config-base.rules';
-import type { ConfigSummary } from '../config.rules';
-import { configSummary } from '../config.rules';
+import { type ConfigSummary, configSummary } from '../config.rules';
 import type { HistoricalKey, ProjectAtTime } from './historical-keys';
 import type { PointInTime } from './point-in-time';
 

@@ -1,7 +1,6 @@
 import type { StateView } from '../../../storage/consensus/state/state';
 import { requireProject } from '../../../access/projects/project.rules';
-import type { KeyRange } from '../search/config-search';
-import { toListOptions } from '../search/config-search';
+import { type KeyRange, toListOptions } from '../search/config-search';
 import type { ConfigTombstoneEntity } from '../tables/config-tombstone.entity';
 import type { ConfigEntity } from '../tables/config.entity';
 import { configs, configTombstones } from '../tables/configs.table';

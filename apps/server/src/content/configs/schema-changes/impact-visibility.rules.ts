@@ -5,8 +5,7 @@ import { roleOf } from '../../../access/roles/roles.permissions';
 import { secrets as secretsTable } from '../../secret-values/secrets.table';
 import { requireActor } from '../../../access/users/users.permissions';
 import { configs } from '../tables/configs.table';
-import { configsAfterExpiries } from '../expired-configs';
-import type { CheckedConfig } from '../expired-configs';
+import { type CheckedConfig, configsAfterExpiries } from '../expired-configs';
 import { isCopy } from '../copies/copy.rules';
 
 /**

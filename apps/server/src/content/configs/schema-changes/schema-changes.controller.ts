@@ -8,8 +8,12 @@ import { OptionalBody, ApiOptionalBody } from '../../../common/http/validation/o
 import type { RequestContext } from '../../../common/http/request-context';
 import { Executes, AllowApiTokens, Requires } from '../../../storage/consensus/access.decorators';
 import { restoreSchema } from '../../schemas/commands/restore-schema.command';
-import { DeletionBody, DeletionQuery, ExpectedVersionQuery } from '../../schemas/expected-version';
-import type { DeletionOptions } from '../../schemas/expected-version';
+import {
+  DeletionBody,
+  type DeletionOptions,
+  DeletionQuery,
+  ExpectedVersionQuery,
+} from '../../schemas/expected-version';
 import { schemaEtag } from '../../schemas/schema.rules';
 import { schemaAdmin } from '../../schemas/schemas.permissions';
 import { deleteSchema } from '../commands/delete-schema.command';

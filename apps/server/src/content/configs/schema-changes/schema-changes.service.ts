@@ -3,13 +3,15 @@ import { changeRequests } from '../../pending-changes/change-request.table';
 import { qualifiedNameOf } from '../../../access/projects/project.rules';
 import { projects } from '../../../access/projects/projects.table';
 import type { ConfigName } from '../../../common/config-name';
-import type { DependentConfigsDto, DeletionPreviewDto } from '../../../common/http/deletion-preview';
-import { unusedPreview } from '../../../common/http/deletion-preview';
+import {
+  type DeletionPreviewDto,
+  type DependentConfigsDto,
+  unusedPreview,
+} from '../../../common/http/deletion-preview';
 import { withEtagInRejection } from '../../../common/http/etag-in-rejection';
 import { requirePrecondition } from '../../../common/http/precondition';
 import type { RequestContext } from '../../../common/http/request-context';
-import { formatCount, JsonText, parseStored } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { formatCount, JsonText, type JsonValue, parseStored } from '@config-guardian/values';
 import { maxListedNames } from '../../../common/problems/list-names';
 import { reject } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
@@ -17,13 +19,11 @@ import { noteOf, commandFor } from '../../../storage/consensus/command-note';
 import { requireRestorable, restoreDeadlineFrom } from '../../../storage/consensus/deletions/deletion.rules';
 import { History } from '../../../storage/consensus/history';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
-import { preconditionFrom } from '../../schemas/expected-version';
-import type { DeletionOptions, ExpectedVersionQuery } from '../../schemas/expected-version';
+import { type DeletionOptions, type ExpectedVersionQuery, preconditionFrom } from '../../schemas/expected-version';
 import { restoreSchema } from '../../schemas/commands/restore-schema.command';
 import { SchemaHolds } from '../../schemas/schema-holds';
 import { declaredUri } from '../../schemas/schema-bundle';
-import { SchemaChecks } from '../../schemas/schema-checks';
-import type { InspectedSchema } from '../../schemas/schema-checks';
+import { type InspectedSchema, SchemaChecks } from '../../schemas/schema-checks';
 import {
   requireUnreferenced,
   requireRestorableNames,
@@ -41,8 +41,7 @@ import { deleteSchema } from '../commands/delete-schema.command';
 import { updateSchema } from '../commands/update-schema.command';
 import type { UpdateSchemaDto } from './schema-changes.dto';
 import { createRoleLookup, impactVisibilityFor } from './impact-visibility.rules';
-import type { AffectedSchema, Impact } from './schema-impact';
-import { SchemaImpact } from './schema-impact';
+import { type AffectedSchema, type Impact, SchemaImpact } from './schema-impact';
 import { requireNoChangesSince, requireUnused } from './schema-change.rules';
 
 /**

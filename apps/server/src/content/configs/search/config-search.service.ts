@@ -1,10 +1,8 @@
 import { isProductionName } from '@config-guardian/values';
 import { Inject, Injectable } from '@nestjs/common';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import type { Caller } from '../../../common/caller';
-import type { Page } from '../../../common/http/pagination/page';
-import { decodeCursor, toPage } from '../../../common/http/pagination/page';
+import { decodeCursor, type Page, toPage } from '../../../common/http/pagination/page';
 import type { RequestContext } from '../../../common/http/request-context';
 import { TimeSlicer } from '../../../common/time-slicer';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
@@ -17,11 +15,9 @@ import { requireActor } from '../../../access/users/users.permissions';
 import type { ConfigEntity } from '../tables/config.entity';
 import { configSummary } from '../config.rules';
 import { ConfigSearch } from './config-search';
-import type { ConfigView } from '../config-view';
-import { toConfigView } from '../config-view';
+import { type ConfigView, toConfigView } from '../config-view';
 import type { FindConfigsQuery } from '../configs.dto';
-import type { FoundValues } from './search-excerpts';
-import { findMatchingValues } from './search-excerpts';
+import { findMatchingValues, type FoundValues } from './search-excerpts';
 import { WordMatcher } from './word-matcher';
 
 export type FoundConfig = ConfigView & Partial<FoundValues>;

@@ -7,8 +7,7 @@ import { encodeKey } from '../../../storage/consensus/state/table-definition';
 import type { ConfigEntity } from '../tables/config.entity';
 import type { FindConfigsQuery } from '../configs.dto';
 import { configs } from '../tables/configs.table';
-import type { Gram } from './text-signature';
-import { gramsOf, mayContain, signatureOf } from './text-signature';
+import { type Gram, gramsOf, mayContain, signatureOf } from './text-signature';
 
 export interface KeyRange {
   readonly projectId: string;

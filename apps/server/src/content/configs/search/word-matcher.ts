@@ -1,7 +1,6 @@
 import type { VisitedRow } from '../../../storage/consensus/state/row-store';
 import type { ConfigEntity } from '../tables/config.entity';
-import type { ConfigMatcher } from './config-search';
-import { TextMatcher } from './config-search';
+import { type ConfigMatcher, TextMatcher } from './config-search';
 import { foldCase } from './search-excerpts';
 
 interface Word {

@@ -1,6 +1,5 @@
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
-import { contentRemoved, safeInteger, timestamp } from '../../../storage/database/columns';
-import type { RemovalReason } from '../../../storage/database/columns';
+import { contentRemoved, type RemovalReason, safeInteger, timestamp } from '../../../storage/database/columns';
 import { sourceProjectIdColumn, sourceVersionColumn } from './source-columns';
 
 export type RevisionOperation = 'create' | 'update' | 'rollback' | 'delete';

@@ -1,5 +1,10 @@
-import type { ReferenceDefinition } from '../../../storage/consensus/state/table-definition';
-import { defineHistory, defineTable, deletedWith, stamps } from '../../../storage/consensus/state/table-definition';
+import {
+  defineHistory,
+  defineTable,
+  deletedWith,
+  type ReferenceDefinition,
+  stamps,
+} from '../../../storage/consensus/state/table-definition';
 import { deletedWithProject, projects } from '../../../access/projects/projects.table';
 import type { SchemaEntity } from '../../schemas/schema.entity';
 import { schemas } from '../../schemas/schemas.table';

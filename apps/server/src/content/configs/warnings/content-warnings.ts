@@ -1,5 +1,4 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { mayHaveValueRisks, mayShrink } from '@config-guardian/values';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { secretNamesOf, secretsEnabled } from '../../secret-values/secret.rules';

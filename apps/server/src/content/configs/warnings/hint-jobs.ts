@@ -1,9 +1,7 @@
 import { describeDuplicateProperties } from '@config-guardian/protocols';
-import { createWarning, findMisspelledFields, parseStored } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { createWarning, findMisspelledFields, parseStored, type Warning } from '@config-guardian/values';
 import { defineJobs } from '../../../common/threads/jobs';
-import { parseWrite } from './write-texts';
-import type { WriteTexts } from './write-texts';
+import { parseWrite, type WriteTexts } from './write-texts';
 
 /** Two fields can be one Spring property only if a name has `.`, `[`, `-`, `_` or an uppercase letter. */
 export const mayHaveDuplicateProperties = (content: string): boolean => /[.[A-Z_-][^".[A-Z_-]*":/.test(content);

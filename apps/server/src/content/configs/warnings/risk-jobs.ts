@@ -5,13 +5,12 @@ import {
   findReferencesWithoutSecrets,
   findSecretRisks,
   findValueRisks,
+  type HaltedConfig,
   isRepeat,
   parseContent,
 } from '@config-guardian/values';
-import type { HaltedConfig } from '@config-guardian/values';
 import { defineJobs } from '../../../common/threads/jobs';
-import { parseWrite } from './write-texts';
-import type { WriteTexts } from './write-texts';
+import { parseWrite, type WriteTexts } from './write-texts';
 
 export type HaltedTexts = Readonly<Record<keyof HaltedConfig, string | null>>;
 

@@ -1,5 +1,4 @@
-import { parseContent } from '@config-guardian/values';
-import type { ContentWrite } from '@config-guardian/values';
+import { type ContentWrite, parseContent } from '@config-guardian/values';
 import type { ConfigName } from '../../../common/config-name';
 
 /** A write as it is sent to a thread, with its contents as canonical JSON. */

@@ -1,7 +1,6 @@
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
-import type { Delegation } from '../../../access/projects/delegation.rules';
-import { delegationOf, saveDelegation } from '../../../access/projects/delegation.rules';
+import { type Delegation, delegationOf, saveDelegation } from '../../../access/projects/delegation.rules';
 import { environmentOf } from '../../../access/projects/environment.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { requireActor } from '../../../access/users/users.permissions';

@@ -1,10 +1,8 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import type { OptionalNote } from '../../../storage/consensus/command-note';
-import type { SchemaVersionRef } from '../schema.rules';
-import { writeReferences } from '../schema.rules';
+import { type SchemaVersionRef, writeReferences } from '../schema.rules';
 import { schemaCreator } from '../schemas.permissions';
-import type { CreateSchema } from './create-schema.command';
-import { createSchema } from './create-schema.command';
+import { type CreateSchema, createSchema } from './create-schema.command';
 
 export interface CreateSchemaCycle extends OptionalNote {
   /** Schemas that reference each other in a cycle and therefore must be created together. */

@@ -2,12 +2,13 @@ import { defineCommand } from '../../../storage/consensus/command';
 import type { OptionalNote } from '../../../storage/consensus/command-note';
 import { stampCreation } from '../../../storage/consensus/stamp';
 import { schemaCreated } from '../schema.events';
-import type { SchemaSummary, SchemaVersionRef } from '../schema.rules';
 import {
   appendVersion,
   requireFreeName,
   requireFreeUri,
   requireUnchanged,
+  type SchemaSummary,
+  type SchemaVersionRef,
   summaryOf,
   writeReferences,
 } from '../schema.rules';

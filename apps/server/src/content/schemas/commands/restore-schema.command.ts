@@ -4,8 +4,14 @@ import { requireRestorable } from '../../../storage/consensus/deletions/deletion
 import { deletions } from '../../../storage/consensus/deletions/deletions.table';
 import { stampChange } from '../../../storage/consensus/stamp';
 import { schemaRestored } from '../schema.events';
-import type { SchemaSummary, SchemaVersionRef } from '../schema.rules';
-import { requireRestorableNames, requireUnchanged, summaryOf, writeReferences } from '../schema.rules';
+import {
+  requireRestorableNames,
+  requireUnchanged,
+  type SchemaSummary,
+  type SchemaVersionRef,
+  summaryOf,
+  writeReferences,
+} from '../schema.rules';
 import { schemaAdmin } from '../schemas.permissions';
 import { schemas } from '../schemas.table';
 

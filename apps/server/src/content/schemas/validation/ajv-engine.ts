@@ -1,5 +1,4 @@
-import Ajv from 'ajv';
-import type { ErrorObject, FuncKeywordDefinition, KeywordDefinition, Options } from 'ajv';
+import Ajv, { type ErrorObject, type FuncKeywordDefinition, type KeywordDefinition, type Options } from 'ajv';
 import Ajv2019 from 'ajv/dist/2019';
 import Ajv2020 from 'ajv/dist/2020';
 import AjvDraft04 from 'ajv-draft-04';

@@ -1,6 +1,5 @@
 import type { ErrorObject } from 'ajv';
-import { isJsonObject, setOwnField } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
+import { isJsonObject, type JsonObject, type JsonValue, setOwnField } from '@config-guardian/values';
 import { distinctErrors } from './distinct-errors';
 import { explainFailure } from './explain-error';
 import type { ValidationError } from './validation.types';

@@ -1,5 +1,4 @@
-import { _ } from 'ajv';
-import type { AnySchema, CodeKeywordDefinition, KeywordCxt } from 'ajv';
+import { _, type AnySchema, type CodeKeywordDefinition, type KeywordCxt } from 'ajv';
 
 /**
  * Replacements for Ajv's `anyOf` and `oneOf`. Ajv nests the code for each alternative inside the code for the previous

@@ -1,16 +1,18 @@
 import {
   compareDecimals,
+  type Decimal,
   decimalOf,
   decimalText,
-  isExactNumber,
-  isMultiple,
-  isIntegerDecimal,
-  largestOrdinary,
   findRawNumbers,
+  isExactNumber,
+  isIntegerDecimal,
+  isMultiple,
+  type JsonValue,
+  largestOrdinary,
+  type NumberRange,
   replaceNumbers,
   smallestOrdinary,
 } from '@config-guardian/values';
-import type { Decimal, JsonValue, NumberRange } from '@config-guardian/values';
 
 /**
  * The validation engines only handle doubles. A number that a double cannot represent exactly, such as

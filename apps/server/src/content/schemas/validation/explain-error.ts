@@ -1,13 +1,14 @@
 /// <reference lib="es2024.string" />
 import {
   appendToken,
+  getOwnField,
   isJsonArray,
   isJsonObject,
+  type JsonObject,
+  type JsonValue,
   maxQuotedLength,
-  getOwnField,
   sliceWellFormed,
 } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { shortenError } from '../../../common/problems/input-errors';
 import { numberText } from './exact-numbers';
 import { compilePattern } from './keyword-semantics';

@@ -1,9 +1,7 @@
 import { LRUCache } from 'lru-cache';
-import { JsonText, RawNumber, maxQuotedLength, parseStored } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { JsonText, type JsonValue, maxQuotedLength, parseStored, RawNumber } from '@config-guardian/values';
 import { Rejected } from '../../../common/problems/rejected';
-import type { Validate } from './ajv-engine';
-import { compileWithAjv } from './ajv-engine';
+import { compileWithAjv, type Validate } from './ajv-engine';
 import { resetStandIns } from './exact-numbers';
 import { linkSchema, MissingSchemas } from './schema-compiler';
 import type { SchemaBundle, ValidationResult } from './validation.types';

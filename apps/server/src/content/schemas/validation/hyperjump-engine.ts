@@ -3,13 +3,15 @@ import '@hyperjump/json-schema/draft-04';
 import '@hyperjump/json-schema/draft-06';
 import '@hyperjump/json-schema/draft-07';
 import '@hyperjump/json-schema/draft-2019-09';
-import { registerSchema, setShouldValidateSchema, unregisterSchema } from '@hyperjump/json-schema/draft-2020-12';
-import type { SchemaObject } from '@hyperjump/json-schema/draft-2020-12';
-import { BASIC, compile, getSchema, interpret } from '@hyperjump/json-schema/experimental';
-import type { CompiledSchema } from '@hyperjump/json-schema/experimental';
+import {
+  registerSchema,
+  type SchemaObject,
+  setShouldValidateSchema,
+  unregisterSchema,
+} from '@hyperjump/json-schema/draft-2020-12';
+import { BASIC, compile, type CompiledSchema, getSchema, interpret } from '@hyperjump/json-schema/experimental';
 import * as Instance from '@hyperjump/json-schema/instance/experimental';
-import { isJsonObject, pointerOf, tokensOf, valueAt } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonObject, type JsonValue, pointerOf, tokensOf, valueAt } from '@config-guardian/values';
 import { distinctErrors } from './distinct-errors';
 import type { Validate } from './ajv-engine';
 import { dialectOf } from './dialect';

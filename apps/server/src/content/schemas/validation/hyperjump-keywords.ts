@@ -1,6 +1,11 @@
 import * as Browser from '@hyperjump/browser';
-import { addKeyword, getKeywordName, Validation } from '@hyperjump/json-schema/experimental';
-import type { Keyword, ValidationContext } from '@hyperjump/json-schema/experimental';
+import {
+  addKeyword,
+  getKeywordName,
+  type Keyword,
+  Validation,
+  type ValidationContext,
+} from '@hyperjump/json-schema/experimental';
 import * as Instance from '@hyperjump/json-schema/instance/experimental';
 import type { JsonNode } from '@hyperjump/json-schema/instance/experimental';
 import type { JsonValue } from '@config-guardian/values';

@@ -1,5 +1,4 @@
-import { sortedJsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, sortedJsonText } from '@config-guardian/values';
 import { numberKey } from './exact-numbers';
 
 /**

@@ -1,5 +1,11 @@
-import { isJsonArray, isJsonObject, pointerOf, setOwnField } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
+import {
+  isJsonArray,
+  isJsonObject,
+  type JsonObject,
+  type JsonValue,
+  pointerOf,
+  setOwnField,
+} from '@config-guardian/values';
 import { limitOf } from './exact-numbers';
 import { formatIn } from './formats';
 import { equalityKey } from './json-equality';

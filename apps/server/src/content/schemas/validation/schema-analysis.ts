@@ -1,8 +1,12 @@
-import { isJsonArray, isJsonObject } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, type JsonValue } from '@config-guardian/values';
 import { formatCheck, isLinearFormat } from './formats';
-import type { KeywordEntry, SchemaNode, SchemaResource } from './schema-graph';
-import { definitionKeywords, inPlaceKeywords } from './schema-graph';
+import {
+  definitionKeywords,
+  inPlaceKeywords,
+  type KeywordEntry,
+  type SchemaNode,
+  type SchemaResource,
+} from './schema-graph';
 import { resolveAlias, postOrder } from './schema-traversal';
 
 export type Engine = 'ajv' | 'hyperjump';

@@ -1,18 +1,13 @@
 import { limitErrors } from '../../../common/problems/input-errors';
-import type { RejectionDetail } from '../../../common/problems/rejected';
-import { reject } from '../../../common/problems/rejected';
+import { reject, type RejectionDetail } from '../../../common/problems/rejected';
 import { listNames } from '../../../common/problems/list-names';
 import type { Validate } from './ajv-engine';
 import { parseForEngine } from './exact-numbers';
-import type { LinkedResource } from './linked-schema';
-import { LinkedSchemaWriter } from './linked-schema';
-import type { SchemaAnalysis } from './schema-analysis';
-import { analyzeSchema, findExcessiveRecursion } from './schema-analysis';
+import { type LinkedResource, LinkedSchemaWriter } from './linked-schema';
+import { analyzeSchema, findExcessiveRecursion, type SchemaAnalysis } from './schema-analysis';
 import { SchemaLinker, schemaUriOf } from './schema-linker';
-import type { SchemaSize } from './schema-size';
-import { measureSchema } from './schema-size';
-import type { SchemaWarning } from './schema-warnings';
-import { schemaWarnings } from './schema-warnings';
+import { measureSchema, type SchemaSize } from './schema-size';
+import { type SchemaWarning, schemaWarnings } from './schema-warnings';
 import type { Draft, SchemaSource, ValidationError } from './validation.types';
 
 /** A schema with all references resolved, ready for an engine to compile. */

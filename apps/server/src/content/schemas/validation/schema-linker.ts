@@ -1,5 +1,4 @@
-import { appendToken, isJsonArray, isJsonObject, getOwnField, tokensOf } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { appendToken, getOwnField, isJsonArray, isJsonObject, type JsonValue, tokensOf } from '@config-guardian/values';
 import { parseForEngine } from './exact-numbers';
 import { metaSchemaText } from './meta-schemas';
 import type { SchemaDocument, SchemaNode, SchemaReference, SchemaResource } from './schema-graph';

@@ -1,5 +1,4 @@
-import type { SchemaNode } from './schema-graph';
-import { definitionKeywords } from './schema-graph';
+import { definitionKeywords, type SchemaNode } from './schema-graph';
 import { postOrder, resolveAlias } from './schema-traversal';
 
 /**

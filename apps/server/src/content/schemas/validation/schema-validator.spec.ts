@@ -1,5 +1,4 @@
-import { parseJson } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { type JsonValue, parseJson } from '@config-guardian/values';
 import { Rejected } from '../../../common/problems/rejected';
 import { SchemaValidator } from './schema-validator';
 import type { SchemaBundle, SchemaSource, ValidationError } from './validation.types';

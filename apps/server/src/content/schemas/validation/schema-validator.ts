@@ -1,5 +1,4 @@
-import { canonicalText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { canonicalText, type JsonValue } from '@config-guardian/values';
 import type { Deadline } from '../../../common/deadline';
 import { reject } from '../../../common/problems/rejected';
 import { workerEntry } from '../../../common/threads/worker-entry';

@@ -1,7 +1,6 @@
 import { appendToken, isJsonObject, spellingDistance, metadataKeywords } from '@config-guardian/values';
 import { shortenError } from '../../../common/problems/input-errors';
-import { drafts } from './validation.types';
-import type { ValidationError } from './validation.types';
+import { drafts, type ValidationError } from './validation.types';
 import { dialectOf } from './dialect';
 import { formatCheck } from './formats';
 import type { SchemaNode } from './schema-graph';

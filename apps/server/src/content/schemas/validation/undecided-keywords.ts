@@ -1,6 +1,5 @@
 import * as Browser from '@hyperjump/browser';
-import { addKeyword, getKeyword, Validation } from '@hyperjump/json-schema/experimental';
-import type { ValidationContext } from '@hyperjump/json-schema/experimental';
+import { addKeyword, getKeyword, Validation, type ValidationContext } from '@hyperjump/json-schema/experimental';
 import * as Instance from '@hyperjump/json-schema/instance/experimental';
 import type { JsonNode } from '@hyperjump/json-schema/instance/experimental';
 import type { JsonValue } from '@config-guardian/values';

@@ -1,5 +1,4 @@
-import { JsonText } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { JsonText, type JsonValue } from '@config-guardian/values';
 import { hideTemplates } from '../../secret-values/templates';
 import { formatNames } from './formats';
 import { SchemaValidator } from './schema-validator';

@@ -2,12 +2,17 @@ import { LRUCache } from 'lru-cache';
 import { Rejected, reject } from '../../../common/problems/rejected';
 import { handleJobs } from '../../../common/threads/thread-messages';
 import { shorten } from '@config-guardian/values';
-import type { Validate } from './ajv-engine';
-import { compileWithAjv } from './ajv-engine';
+import { compileWithAjv, type Validate } from './ajv-engine';
 import { resetStandIns, parseForEngine } from './exact-numbers';
 import { compileWithHyperjump } from './hyperjump-engine';
-import type { LinkedSchema, LinkRequest } from './schema-compiler';
-import { compileOrReject, linkSchema, MissingSchemas, toRejectionDetail } from './schema-compiler';
+import {
+  compileOrReject,
+  type LinkedSchema,
+  type LinkRequest,
+  linkSchema,
+  MissingSchemas,
+  toRejectionDetail,
+} from './schema-compiler';
 import { maxKeywords } from './schema-size';
 import type {
   InspectRequest,

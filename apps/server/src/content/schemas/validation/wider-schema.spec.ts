@@ -1,5 +1,4 @@
-import type { JsonObject, JsonValue } from '@config-guardian/values';
-import { canonicalText, isJsonArray, isJsonObject } from '@config-guardian/values';
+import { canonicalText, isJsonArray, isJsonObject, type JsonObject, type JsonValue } from '@config-guardian/values';
 import { Pick } from '../../../../../../test/properties/pick';
 import { cases } from '../../../../../../test/support/runner/cases';
 import { ContentValidator } from '../../../../../../test/support/content/sample-schemas';

@@ -1,7 +1,12 @@
-import { canonicalText, isJsonArray, isJsonObject, getOwnField } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
-import type { Dialect } from './dialect';
-import { dialectOf } from './dialect';
+import {
+  canonicalText,
+  getOwnField,
+  isJsonArray,
+  isJsonObject,
+  type JsonObject,
+  type JsonValue,
+} from '@config-guardian/values';
+import { type Dialect, dialectOf } from './dialect';
 import type { Draft } from './validation.types';
 
 export interface SchemaWithDraft {

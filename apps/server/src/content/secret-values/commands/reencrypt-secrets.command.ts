@@ -1,5 +1,4 @@
-import { defineCommand, theSystem } from '../../../storage/consensus/command';
-import type { AuditNote } from '../../../storage/consensus/command';
+import { type AuditNote, defineCommand, theSystem } from '../../../storage/consensus/command';
 import type { SecretIdentity } from '../encrypted-secrets';
 import { keptSecrets, secrets, pendingSecrets } from '../secrets.table';
 

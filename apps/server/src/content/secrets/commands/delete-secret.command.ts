@@ -7,8 +7,7 @@ import { stampChange } from '../../../storage/consensus/stamp';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { secretOf } from '../../secret-values/secret.rules';
 import { secrets } from '../../secret-values/secrets.table';
-import { requireVersion } from './put-secret.command';
-import type { SecretName } from './put-secret.command';
+import { requireVersion, type SecretName } from './put-secret.command';
 
 export interface DeleteSecret extends SecretName {
   readonly expectedVersion: number | null;

@@ -11,14 +11,12 @@ import {
   findReferencingCandidates,
   findReferencingConfigs,
 } from '../../configs/secret-usage';
-import { defineCommand } from '../../../storage/consensus/command';
-import type { ApplyContext } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import { stampChange, stampCreation } from '../../../storage/consensus/stamp';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import type { SecretEntity } from '../../secret-values/secret.entity';
-import type { Emergency } from '../../write-gate/change-intent.rules';
-import { withIntent } from '../../write-gate/change-intent.rules';
+import { type Emergency, withIntent } from '../../write-gate/change-intent.rules';
 import { rolloutChanged } from '../../write-gate/rollout.events';
 import { haltRollout } from '../../write-gate/rollout.rules';
 import { candidates } from '../../pending-changes/rollouts.table';

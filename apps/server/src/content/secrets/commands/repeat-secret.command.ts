@@ -2,14 +2,19 @@
 // to an editor, who may not read the secret, so it must leave an audit record.
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { reject } from '../../../common/problems/rejected';
-import { defineCommand } from '../../../storage/consensus/command';
-import type { ApplyContext } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { secrets } from '../../secret-values/secrets.table';
 import { withIntent } from '../../write-gate/change-intent.rules';
 import { authorizeDirectWrite } from '../secret-protection.rules';
-import { haltRotations, putSecretV3, requireVersion } from './put-secret.command';
-import type { DirectSecretWrite, PutSecret, WrittenSecret } from './put-secret.command';
+import {
+  type DirectSecretWrite,
+  haltRotations,
+  type PutSecret,
+  putSecretV3,
+  requireVersion,
+  type WrittenSecret,
+} from './put-secret.command';
 
 export interface Repeatable {
   /** Set if the proposer has found that the secret already has the value. */

@@ -3,8 +3,7 @@ import { defineCommand } from '../../../storage/consensus/command';
 import { keptValueOf } from '../../secret-values/secret.rules';
 import { keptSecrets } from '../../secret-values/secrets.table';
 import { withIntent } from '../../write-gate/change-intent.rules';
-import { enforceSecretProtection, undoHoursOfRotation } from '../secret-protection.rules';
-import type { UndoWindow } from '../secret-protection.rules';
+import { enforceSecretProtection, undoHoursOfRotation, type UndoWindow } from '../secret-protection.rules';
 import { putSecret, writeSecret } from './put-secret.command';
 
 function applyUndoWithin(undoWindow: UndoWindow): typeof putSecret.apply {

@@ -2,8 +2,7 @@ import { anyJsonSchemaId } from '@config-guardian/values';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { listNames } from '../../../common/problems/list-names';
 import { reject } from '../../../common/problems/rejected';
-import { defineCommand } from '../../../storage/consensus/command';
-import type { ApplyContext } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { configSubject } from '../../configs/config.rules';
 import { describeProject, findCopy } from '../../configs/copies/copy.rules';
@@ -14,10 +13,8 @@ import { requireSchema } from '../../schemas/schema.rules';
 import { hasTemplates, secretNamesOf, secretOf, serializeSecretVersions } from '../../secret-values/secret.rules';
 import { writeSecret } from '../../secrets/commands/put-secret.command';
 import { withIntent } from '../../write-gate/change-intent.rules';
-import { recordInOtherProject } from '../share.rules';
-import type { ShareResult } from '../share.rules';
-import { enforceUnlinkProtection } from './unlink-config.command';
-import type { UnlinkConfig } from './unlink-config.command';
+import { recordInOtherProject, type ShareResult } from '../share.rules';
+import { enforceUnlinkProtection, type UnlinkConfig } from './unlink-config.command';
 
 /** One of the owner's secrets as the consumer gets it. The proposer decides, because `apply` cannot decrypt. */
 export type CopiedSecret = NewSecret | ExistingSecret;

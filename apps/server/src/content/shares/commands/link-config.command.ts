@@ -15,8 +15,7 @@ import { secretSources } from '../../secret-values/secrets.table';
 import { rolloutOfConfig, rolloutRunningError } from '../../write-gate/rollout.rules';
 import { expiryOf } from '../../write-gate/temporary-values.rules';
 import { requireProtectedSource, requireSecondPerson } from '../link-protection.rules';
-import { recordInOtherProject } from '../share.rules';
-import type { ShareResult } from '../share.rules';
+import { recordInOtherProject, type ShareResult } from '../share.rules';
 
 /** `projectId` is the consumer. */
 export interface LinkConfig extends ConfigName {

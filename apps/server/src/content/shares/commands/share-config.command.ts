@@ -5,8 +5,7 @@ import { defineCommand } from '../../../storage/consensus/command';
 import { configSubject, requireConfig } from '../../configs/config.rules';
 import { describeProject, requirePermanent } from '../../configs/copies/copy.rules';
 import { configShares } from '../../configs/tables/configs.table';
-import { recordInOtherProject } from '../share.rules';
-import type { ShareName, ShareResult } from '../share.rules';
+import { recordInOtherProject, type ShareName, type ShareResult } from '../share.rules';
 
 /** Lets a project link a config, and so read its secrets. Repeating it renews the share. */
 export const shareConfig = defineCommand<ShareName, ShareResult>({

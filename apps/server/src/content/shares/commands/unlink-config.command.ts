@@ -2,18 +2,15 @@ import { protectionOf } from '../../../access/projects/protection.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import type { ConfigName } from '../../../common/config-name';
 import { reject } from '../../../common/problems/rejected';
-import { defineCommand } from '../../../storage/consensus/command';
-import type { ApplyContext } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { configSubject } from '../../configs/config.rules';
 import { describeProject, findCopy } from '../../configs/copies/copy.rules';
 import { deleteCopy } from '../../configs/copies/write-copies.rules';
-import { withIntent } from '../../write-gate/change-intent.rules';
-import type { Emergency } from '../../write-gate/change-intent.rules';
+import { type Emergency, withIntent } from '../../write-gate/change-intent.rules';
 import { recordEmergency } from '../../write-gate/enforce-protection.rules';
 import { findEmergencyRejection } from '../../write-gate/write-policy.rules';
-import { recordInOtherProject } from '../share.rules';
-import type { ShareResult } from '../share.rules';
+import { recordInOtherProject, type ShareResult } from '../share.rules';
 
 export interface UnlinkConfig extends ConfigName {
   readonly emergency?: Emergency | undefined;

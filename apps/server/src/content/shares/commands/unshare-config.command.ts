@@ -6,8 +6,7 @@ import { configSubject } from '../../configs/config.rules';
 import { copyOfShare, describeProject } from '../../configs/copies/copy.rules';
 import { deleteCopy } from '../../configs/copies/write-copies.rules';
 import { configShares } from '../../configs/tables/configs.table';
-import { recordInOtherProject, requireShare } from '../share.rules';
-import type { ShareName, ShareResult } from '../share.rules';
+import { recordInOtherProject, requireShare, type ShareName, type ShareResult } from '../share.rules';
 
 /** Ends a share, and deletes the consumer's copy. */
 export const unshareConfig = defineCommand<ShareName, ShareResult>({

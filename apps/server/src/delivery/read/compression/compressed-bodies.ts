@@ -1,6 +1,5 @@
 import { toUnpooled } from '../../../common/unpooled-buffer';
-import type { Coding } from './accepted-codings';
-import { codings } from './accepted-codings';
+import { type Coding, codings } from './accepted-codings';
 import type { Compressor } from './compressor';
 
 /**

@@ -7,8 +7,7 @@ import {
   root,
 } from '../../../../../../test/support/content/config-machine';
 import { eventually } from '../../../../../../test/support/common/eventually';
-import type { ReadApp } from '../../../../../../test/support/delivery/read-app';
-import { aReadApp } from '../../../../../../test/support/delivery/read-app';
+import { aReadApp, type ReadApp } from '../../../../../../test/support/delivery/read-app';
 import type { MachineWithLog } from '../../../../../../test/support/storage/state-machine';
 import { updateConfig } from '../../../content/configs/commands/update-config.command';
 import { generateApiKey } from '../../../access/projects/api-key';

@@ -7,15 +7,18 @@ import { closeOnSlowReader } from '../../../common/http/middleware/slow-readers.
 import { tracing } from '../../../common/tracing';
 import { acceptedCodings } from '../compression/accepted-codings';
 import { readyRepresentation } from '../compression/representation';
-import type { CachedResponse, ResponseCache, SpringTarget } from '../response-cache';
-import { contentTypeOf, textSecurityPolicy } from '../response-cache';
+import {
+  type CachedResponse,
+  contentTypeOf,
+  type ResponseCache,
+  type SpringTarget,
+  textSecurityPolicy,
+} from '../response-cache';
 import { ResponseWriter } from './response-writer';
 import { SharedConfirmation, confirmationTimeoutMs } from './shared-confirmation';
 import type { FastTarget } from './fast-target';
-import type { ParsedRead } from './parse-read';
-import { parseRead } from './parse-read';
-import type { FastReadSettings } from './plain-requests';
-import { PlainRequests } from './plain-requests';
+import { type ParsedRead, parseRead } from './parse-read';
+import { type FastReadSettings, PlainRequests } from './plain-requests';
 import type { ReadSource } from './read-source';
 
 type RoutedRequest = IncomingMessage & { route?: FastTarget['route'] };

@@ -2,8 +2,7 @@ import { parseSpringRequest } from '@config-guardian/protocols';
 import type { IncomingMessage } from 'node:http';
 import type { ReadLevel } from '../../../common/http/request-context';
 import { isApiKey } from '../../../access/projects/api-key';
-import type { Representation, SpringTarget } from '../response-cache';
-import { toSpringTarget } from '../response-cache';
+import { type Representation, type SpringTarget, toSpringTarget } from '../response-cache';
 import { findTarget } from '../read-target.rules';
 import { basicPassword } from '../spring/basic-password';
 

@@ -1,8 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { PinoLogger } from 'nestjs-pino';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { accessLine, writeAccessLine } from '../../../common/http/middleware/access-log.middleware';
 import { requestIdOf } from '../../../common/http/request-id';
 import { Rejected } from '../../../common/problems/rejected';

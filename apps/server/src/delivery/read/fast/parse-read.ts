@@ -1,8 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { hashApiKey, hasApiKeyLength } from '../../../access/projects/api-key';
-import type { FastTarget } from './fast-target';
-import { parseFastTarget } from './fast-target';
+import { type FastTarget, parseFastTarget } from './fast-target';
 
 /** The target of a fast read, and the hash used to look up its API key. */
 export interface ParsedRead {

@@ -1,5 +1,4 @@
-import type { ServerResponse } from 'node:http';
-import { validateHeaderName, validateHeaderValue } from 'node:http';
+import { type ServerResponse, validateHeaderName, validateHeaderValue } from 'node:http';
 
 /** The headers that differ between responses, as alternating names and values in the order they are sent. */
 export type VaryingHeaders = readonly string[];

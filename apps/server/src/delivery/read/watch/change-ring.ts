@@ -1,6 +1,10 @@
 import type { ConfigEntity } from '../../../content/configs/tables/config.entity';
-import type { LogEntryChanges, ConfigChange } from '../../../content/configs/config.events';
-import { onConfigChanges, versionsErased } from '../../../content/configs/config.events';
+import {
+  type ConfigChange,
+  type LogEntryChanges,
+  onConfigChanges,
+  versionsErased,
+} from '../../../content/configs/config.events';
 import type { DomainEvents } from '../../../storage/consensus/domain-events';
 import { projectDeleted, projectRestored } from '../../../access/projects/project.events';
 import { Fifo } from './fifo';

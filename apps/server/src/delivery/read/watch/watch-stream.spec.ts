@@ -2,8 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { EventEmitter } from 'node:events';
 import { reject } from '../../../common/problems/rejected';
 import { ChangeRing } from './change-ring';
-import { EventFrames } from './event-frames';
-import type { WatchedKeys } from './event-frames';
+import { EventFrames, type WatchedKeys } from './event-frames';
 import { WatchStream } from './watch-stream';
 
 /** A mock client that signals backpressure after `room` writes, until it is drained. */

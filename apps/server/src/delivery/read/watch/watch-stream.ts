@@ -2,8 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { slowReaderTimeoutMs } from '../../../common/http/server/server-limits';
 import { Rejected } from '../../../common/problems/rejected';
 import type { ChangeRing, BufferedChanges } from './change-ring';
-import { openingFrame, heartbeatFrame, resyncFrames } from './event-frames';
-import type { EventFrames, WatchedKeys } from './event-frames';
+import { type EventFrames, heartbeatFrame, openingFrame, resyncFrames, type WatchedKeys } from './event-frames';
 import type { WatchCredential, Watcher } from './watchers';
 
 /** Dependencies shared by all streams on a node. */

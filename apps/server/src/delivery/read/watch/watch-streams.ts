@@ -5,14 +5,11 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { requirePermitted } from '../../../access/projects/api-key-grant';
 import { ReadService } from '../read.service';
 import { ChangeRing } from './change-ring';
-import type { Audience } from './event-frames';
-import { EventFrames } from './event-frames';
+import { type Audience, EventFrames } from './event-frames';
 import { parseAppliedIndex, parsePosition, scopeOf } from './stream-position.rules';
 import { StreamSockets } from './stream-sockets';
-import type { StreamSource } from './watch-stream';
-import { WatchStream } from './watch-stream';
-import type { WatchCredential } from './watchers';
-import { Watchers } from './watchers';
+import { type StreamSource, WatchStream } from './watch-stream';
+import { type WatchCredential, Watchers } from './watchers';
 
 /** The response headers of every stream. */
 export const streamHeaders = {

@@ -3,8 +3,7 @@ import { Readiness } from '../../../common/readiness';
 import type { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { projectDeleted } from '../../../access/projects/project.events';
-import type { Watcher } from './watchers';
-import { Watchers } from './watchers';
+import { type Watcher, Watchers } from './watchers';
 
 /** Resolves after the next call, before the event loop's next turn. */
 const nextCall = (callback: jest.Mock): Promise<unknown> =>

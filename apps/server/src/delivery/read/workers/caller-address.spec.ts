@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import type { IncomingMessage } from 'node:http';
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { sendRaw } from '../../../../../../test/support/http/raw-http';
 import { callerHeader, readForwardedAddresses } from './caller-address';

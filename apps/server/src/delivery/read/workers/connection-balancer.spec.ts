@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import type { Server, Socket } from 'node:net';
-import net, { connect } from 'node:net';
+import net, { connect, type Server, type Socket } from 'node:net';
 import { eventually } from '../../../../../../test/support/common/eventually';
 import { ConnectionBalancer } from './connection-balancer';
 

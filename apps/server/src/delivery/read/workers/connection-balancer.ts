@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import type { AddressInfo, Socket } from 'node:net';
-import { createServer } from 'node:net';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { tolerateAcceptErrors } from '../../../common/http/server/server-limits';
 
 /** A process that accepts connections and serves their requests. */

@@ -1,13 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import type { IncomingMessage, ServerResponse } from 'node:http';
-import { Agent, request as httpRequest } from 'node:http';
+import { Agent, type IncomingMessage, request as httpRequest, type ServerResponse } from 'node:http';
 import { isPreflight, preflightHeaders } from '../../../common/http/server/cors';
 import { isEventSource } from '../../../common/http/event-source';
 import { problemDocument } from '../../../common/http/problem-details.filter';
 import { closeOnSlowReader } from '../../../common/http/middleware/slow-readers.middleware';
 import { Rejected } from '../../../common/problems/rejected';
-import type { FastReadSettings } from '../fast/plain-requests';
-import { PlainRequests } from '../fast/plain-requests';
+import { type FastReadSettings, PlainRequests } from '../fast/plain-requests';
 import { callerHeader, isCallerHeader } from './caller-address';
 
 /**

@@ -1,5 +1,4 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleDestroy } from '@nestjs/common';
+import { Injectable, type OnModuleDestroy } from '@nestjs/common';
 import { Readiness } from '../../../common/readiness';
 import type { ReadLevel } from '../../../common/http/request-context';
 import type { ConfigEntity } from '../../../content/configs/tables/config.entity';
@@ -16,10 +15,8 @@ import { projectDeleted, projectRestored } from '../../../access/projects/projec
 import { apiKeys } from '../../../access/projects/projects.table';
 import { ServedConfigs } from '../served-configs';
 import { encodeFrame } from './frames';
-import type { ConfigState, Freshness, NodeMessage } from './messages';
-import { monotonicMs } from './messages';
-import type { ServedRows } from './pending-changes';
-import { PendingChanges, toServedConfig } from './pending-changes';
+import { type ConfigState, type Freshness, monotonicMs, type NodeMessage } from './messages';
+import { PendingChanges, type ServedRows, toServedConfig } from './pending-changes';
 import type { WorkerChannel } from './worker-channel';
 
 /** A new worker receives the state in batches of at most about this many characters or rows. */

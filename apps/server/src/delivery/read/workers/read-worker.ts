@@ -5,8 +5,7 @@
  */
 import './worker-signals';
 import '../../../common/no-debugger';
-import { createServer } from 'node:http';
-import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import { Socket } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -20,8 +19,7 @@ import {
   closeAfterAmbiguousBody,
   problemSentEvent,
 } from '../../../common/http/server/unreadable-requests';
-import type { ReadLimiter, ServedRead, ReadRecorder } from '../fast/fast-reads';
-import { FastReads } from '../fast/fast-reads';
+import { FastReads, type ReadLimiter, type ReadRecorder, type ServedRead } from '../fast/fast-reads';
 import { sampledOneOf } from '../fast/sampled-reads';
 import { ResponseCache } from '../response-cache';
 import { encodeFrame, FrameReader } from './frames';

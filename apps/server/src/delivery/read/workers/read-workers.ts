@@ -1,5 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
-import type { OnModuleDestroy } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -7,8 +6,7 @@ import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { limitConnections, connectionLimitsOf } from '../../../common/http/server/connection-limits';
 import { problemSentEvent } from '../../../common/http/server/unreadable-requests';
 import { Certificates } from '../../../common/tls/certificates';
@@ -21,8 +19,7 @@ import { ApiKeyUsage } from '../api-key-usage';
 import type { ReadCounts } from './read-counts';
 import { ReadFeed } from './read-feed';
 import { adoptConnection } from './returned-connection';
-import type { WorkerEnd } from './supervised-worker';
-import { SupervisedWorker } from './supervised-worker';
+import { SupervisedWorker, type WorkerEnd } from './supervised-worker';
 import type { WorkerChannel } from './worker-channel';
 
 const minBacklogBytes = 64 * 1024 ** 2;

@@ -2,8 +2,7 @@ import { encodeKey } from '../../../storage/consensus/state/table-definition';
 import type { ReadLevel } from '../../../common/http/request-context';
 import type { ReadSource } from '../fast/read-source';
 import type { ServedConfig } from '../response-cache';
-import type { Freshness, NodeMessage } from './messages';
-import { monotonicMs } from './messages';
+import { type Freshness, monotonicMs, type NodeMessage } from './messages';
 
 interface PendingConfirmation {
   readonly resolve: () => void;

@@ -1,8 +1,7 @@
 import childProcess from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
 import { Duplex } from 'node:stream';
-import type { WorkerEnd } from './supervised-worker';
-import { RestartDelay, SupervisedWorker } from './supervised-worker';
+import { RestartDelay, SupervisedWorker, type WorkerEnd } from './supervised-worker';
 
 /** Mimics Node with too many open files: no process and no `exit` event, only an `error` event. */
 function failToSpawn(): never {

@@ -1,7 +1,6 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import { systemAdmin } from '../../../access/users/users.permissions';
-import type { MemberView, JoiningNode } from '../member.rules';
-import { upsertMember } from '../member.rules';
+import { type JoiningNode, type MemberView, upsertMember } from '../member.rules';
 
 /**
  * Adds a node that is waiting to join. It starts as a learner and, if it asked to vote, is promoted once it has caught

@@ -1,6 +1,5 @@
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
-import type { MemberView, JoiningNode } from '../member.rules';
-import { upsertMember } from '../member.rules';
+import { type JoiningNode, type MemberView, upsertMember } from '../member.rules';
 
 /** Records a node's addresses and release, on its first start and whenever they change. */
 export const announceMember = defineCommand<JoiningNode, MemberView>({

@@ -1,7 +1,6 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import { systemAdmin } from '../../../access/users/users.permissions';
-import type { MemberView } from '../member.rules';
-import { setDesiredRole } from '../member.rules';
+import { type MemberView, setDesiredRole } from '../member.rules';
 
 /** Demotes a voter to a learner. */
 export const demoteMember = defineCommand<{ readonly nodeId: string }, MemberView>({

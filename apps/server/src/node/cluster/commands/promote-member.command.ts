@@ -1,7 +1,6 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import { systemAdmin } from '../../../access/users/users.permissions';
-import type { MemberView } from '../member.rules';
-import { setDesiredRole } from '../member.rules';
+import { type MemberView, setDesiredRole } from '../member.rules';
 
 /** Marks a learner for promotion. The leader makes it a voter as soon as it has caught up. */
 export const promoteMember = defineCommand<{ readonly nodeId: string }, MemberView>({

@@ -1,7 +1,6 @@
 import { defineCommand } from '../../../storage/consensus/command';
 import { systemAdmin } from '../../../access/users/users.permissions';
-import type { MemberView } from '../member.rules';
-import { setDesiredRole } from '../member.rules';
+import { type MemberView, setDesiredRole } from '../member.rules';
 
 /** Removes a member. Its node ID can never be reused. */
 export const removeMember = defineCommand<{ readonly nodeId: string }, MemberView>({

@@ -1,12 +1,11 @@
-import { TraceFlags } from '@opentelemetry/api';
-import type { SpanContext } from '@opentelemetry/api';
+import { type SpanContext, TraceFlags } from '@opentelemetry/api';
 import {
   AlwaysOffSampler,
   AlwaysOnSampler,
   ParentBasedSampler,
+  type Sampler,
   TraceIdRatioBasedSampler,
 } from '@opentelemetry/sdk-trace';
-import type { Sampler } from '@opentelemetry/sdk-trace';
 import type { Settings } from '../../../common/settings/settings';
 
 export type SamplingSettings = Pick<Settings, 'tracesSampler' | 'tracesSamplerArg'>;

@@ -9,13 +9,11 @@ import type { Circuits } from '../../../common/resilience/circuits';
 import type { Tracer } from '../../../common/tracing';
 import { otlpCircuit } from '../otlp-circuit';
 import type { OtlpTarget } from '../../../common/settings/otlp-target';
-import type { ResourceSettings } from '../resource';
-import { resourceOf } from '../resource';
+import { resourceOf, type ResourceSettings } from '../resource';
 import { OtlpTracer } from './otlp-tracer';
 import { tracePostgres } from './postgres-spans';
 import { samplingOf } from './sampling';
-import type { ExportLog } from './guarded-exporter';
-import { GuardedExporter } from './guarded-exporter';
+import { type ExportLog, GuardedExporter } from './guarded-exporter';
 
 export type TracingSettings = Pick<Settings, 'tracesSampler' | 'tracesSamplerArg'> & ResourceSettings;
 

@@ -1,5 +1,4 @@
-import { Injectable } from '@nestjs/common';
-import type { OnApplicationShutdown } from '@nestjs/common';
+import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import { setTracer, tracing } from '../../../common/tracing';
 
 /** Flushes the remaining spans after everything that creates them has shut down. */

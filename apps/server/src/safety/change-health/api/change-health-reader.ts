@@ -1,5 +1,4 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { projects } from '../../../access/projects/projects.table';
 import { groupBy } from '../../../common/group-by';
 import type { Deadline } from '../../../common/deadline';
@@ -9,17 +8,14 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { findConsumers, findPastConsumerIds, qualifyApp } from '../../instances/consumers.rules';
 import { InstancesService } from '../../instances/instances.service';
-import { healthOf } from '../rule/health.rules';
-import { failingAppsOf, isFailingNow } from '../rule/window.rules';
-import type { Failure, HealthWindow } from '../rule/window.rules';
+import { healthOf, type Link } from '../rule/health.rules';
+import { failingAppsOf, type Failure, type HealthWindow, isFailingNow } from '../rule/window.rules';
 import { healthWindows } from '../log/health.table';
 import { LoggedWindows } from '../log/logged-windows';
 import { toOwnerWindow, windowOf } from '../log/stored-window.rules';
 import { RecentChanges } from '../observation/recent-changes';
-import { WindowSurvey } from '../observation/window-survey';
-import type { Scope } from '../observation/window-survey';
+import { type Scope, WindowSurvey } from '../observation/window-survey';
 import { WindowConductor } from '../observation/window-conductor';
-import type { Link } from '../rule/health.rules';
 import type { ChangeHealthDto } from './change-health.dto';
 import { describeOngoingFailures, findAnnouncedChanges, findUncountedApps } from './current-status.rules';
 

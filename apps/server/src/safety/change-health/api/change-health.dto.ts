@@ -1,8 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ConsumerProperty } from '../../instances/consumer.dto';
 import { CountDto } from '../../instances/counters.dto';
-import { healthStates } from '../rule/assessment.rules';
-import type { HealthState } from '../rule/assessment.rules';
+import { type HealthState, healthStates } from '../rule/assessment.rules';
 
 const ReasonProperty = (): PropertyDecorator =>
   ApiPropertyOptional({

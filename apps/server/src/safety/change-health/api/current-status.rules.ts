@@ -1,8 +1,15 @@
 // Describes what an open window shows about its apps now, beyond the verdict on each change.
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import { describeFailure } from '../rule/messages.rules';
-import { isBlamed, isOngoing, openSuspectsOf, reportMs } from '../rule/window.rules';
-import type { Failure, HealthWindow, WatchedApp } from '../rule/window.rules';
+import {
+  type Failure,
+  type HealthWindow,
+  isBlamed,
+  isOngoing,
+  openSuspectsOf,
+  reportMs,
+  type WatchedApp,
+} from '../rule/window.rules';
 import type { AppHealthDto } from './change-health.dto';
 
 /** The changes that the announcement of a failure lists: its suspects, or else the less likely ones. */

@@ -1,8 +1,13 @@
 import { PermittedConfigs } from '../../../access/projects/api-key-grant';
 import { identityKeyOf } from '../../instances/instance';
 import type { Receiver } from '../../instances/receivers.rules';
-import { findUndecidedKeys, judgeConfigDeletion, judgeProjectDeletion, noReads } from './followed-configs.rules';
-import type { Reads } from './followed-configs.rules';
+import {
+  findUndecidedKeys,
+  judgeConfigDeletion,
+  judgeProjectDeletion,
+  noReads,
+  type Reads,
+} from './followed-configs.rules';
 
 const aReceiver = (instance: string, patterns?: readonly string[]): Receiver => ({
   app: 'shop',

@@ -1,7 +1,6 @@
 // Decides whether a deletion takes a config from running instances. An instance follows a config if it names the config
 // in its keys, or has read it. Only its own report proves that it has not read a config that it receives.
-import { createWarning, formatCount } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { createWarning, formatCount, type Warning } from '@config-guardian/values';
 import type { ConfigName } from '../../../common/config-name';
 import { listNames } from '../../../common/problems/list-names';
 import { countDistinctInstances, identityKeyOf } from '../../instances/instance';

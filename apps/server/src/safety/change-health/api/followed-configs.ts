@@ -1,7 +1,5 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
-import { createWarning, maxWarningsPerCode } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { createWarning, maxWarningsPerCode, type Warning } from '@config-guardian/values';
 import type { ConfigName } from '../../../common/config-name';
 import { groupBy } from '../../../common/group-by';
 import { describeProject } from '../../../content/configs/copies/copy.rules';
@@ -18,8 +16,8 @@ import {
   judgeConfigDeletion,
   judgeProjectDeletion,
   noReads,
+  type Reads,
 } from './followed-configs.rules';
-import type { Reads } from './followed-configs.rules';
 
 /** More processes are not asked, because each of them would send several reports. */
 const maxAskedProcesses = 1_000;

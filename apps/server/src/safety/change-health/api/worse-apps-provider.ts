@@ -1,10 +1,7 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
-import { LastGoodValues } from '../../../changes/undo/last-good-values';
-import type { WorseApps } from '../../../changes/undo/last-good-values';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { LastGoodValues, type WorseApps } from '../../../changes/undo/last-good-values';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
-import { findConsumers, qualifyApp } from '../../instances/consumers.rules';
-import type { Consumer } from '../../instances/consumers.rules';
+import { type Consumer, findConsumers, qualifyApp } from '../../instances/consumers.rules';
 import { LoggedWindows } from '../log/logged-windows';
 import { findSuspectKeys } from '../rule/last-good.rules';
 import { findRestorableApps, findRestoreIndexes } from '../rule/restore.rules';

@@ -1,10 +1,8 @@
 import { Injectable, Inject } from '@nestjs/common';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { formerClusters } from '../../../storage/consensus/succession/former-clusters.table';
-import { closeWindow } from '../rule/window.rules';
-import type { HealthWindow } from '../rule/window.rules';
+import { closeWindow, type HealthWindow } from '../rule/window.rules';
 import type { HealthWindowEntity } from './health.entity';
 import { healthWindows } from './health.table';
 import { windowOf } from './stored-window.rules';

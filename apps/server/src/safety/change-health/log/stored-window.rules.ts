@@ -1,13 +1,11 @@
 // Converts between the rule's windows and their rows. A service may name an outcome after a config value, so those
 // names are stored only while a window is open.
 import type { StateView } from '../../../storage/consensus/state/state';
-import type { Count } from '../../instances/counters.rules';
-import { outcomePrefix } from '../../instances/counters.rules';
+import { type Count, outcomePrefix } from '../../instances/counters.rules';
 import { carryOverLastGood } from '../rule/last-good.rules';
 import { carryOverBaselines } from '../rule/baseline.rules';
 import { describeFailure, withoutOutcomeName } from '../rule/messages.rules';
-import { isBlamed } from '../rule/window.rules';
-import type { Failure, HealthWindow, Transition } from '../rule/window.rules';
+import { type Failure, type HealthWindow, isBlamed, type Transition } from '../rule/window.rules';
 import type { HealthWindowEntity } from './health.entity';
 import { healthWindows } from './health.table';
 import type { RecordWindow } from './record-window.command';

@@ -1,19 +1,16 @@
 // Finds out before a rollout which apps count their requests or jobs. A process sends counts only while a node asks
 // for them, so the node with its stream offers it a short window that judges nothing: a probe. The report can reach
 // any node, so all nodes are polled until each app has responded.
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { setTimeout as wait } from 'node:timers/promises';
 import { groupBy } from '../../../common/group-by';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import type { Counters } from '../../instances/counters.rules';
-import { identityKeyOf } from '../../instances/instance';
-import type { InstanceIdentity } from '../../instances/instance';
+import { identityKeyOf, type InstanceIdentity } from '../../instances/instance';
 import { InstancesService } from '../../instances/instances.service';
 import { hasWorkSignal } from '../../judging/work.rules';
-import { RolloutsService } from '../../rollouts/api/rollouts.service';
-import type { AppProcess } from '../../rollouts/api/rollouts.service';
+import { type AppProcess, RolloutsService } from '../../rollouts/api/rollouts.service';
 import type { Counting } from '../../rollouts/evidence/warnings.rules';
 import { reportMs } from '../rule/window.rules';
 import { probeMs, WindowOffers } from './window-offers';

@@ -1,6 +1,5 @@
 import { instanceKeyOf } from '../../instances/instance';
-import { placeLimitsOf, selectReporters } from './places.rules';
-import type { Applicant } from './places.rules';
+import { type Applicant, placeLimitsOf, selectReporters } from './places.rules';
 
 const windowStartedAt = 1_000;
 

@@ -1,5 +1,10 @@
-import { findInstancesWithoutAgent, mergeProcessViews, sampleProcesses, selectProcesses } from './process-views.rules';
-import type { ProcessView } from './process-views.rules';
+import {
+  findInstancesWithoutAgent,
+  mergeProcessViews,
+  type ProcessView,
+  sampleProcesses,
+  selectProcesses,
+} from './process-views.rules';
 
 const aView = (fields: Partial<ProcessView>): ProcessView => ({
   app: 'web',

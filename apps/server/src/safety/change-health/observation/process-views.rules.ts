@@ -11,8 +11,7 @@ import { interleave } from '../../../common/interleave';
 import { instanceKeyOf } from '../../instances/instance';
 import { processKeyOf } from '../../judging/process.rules';
 import { mergeViews, shift } from '../../rollouts/conductor/rollout-survey';
-import { mergeWatched } from '../rule/evidence.rules';
-import type { WatchedProcess } from '../rule/evidence.rules';
+import { mergeWatched, type WatchedProcess } from '../rule/evidence.rules';
 import { pendingByInstance } from '../rule/pending.rules';
 
 /** One node's view of a process. Sent between nodes. */

@@ -1,14 +1,12 @@
 // Finds out which of some configs a process has read. A node knows only which configs it sends, so the node with the
 // process's stream offers it a probe that names the configs, and the report lists those in use. The report can reach
 // any node, so all nodes are polled until each process has responded.
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { hash } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
-import { identityKeyOf } from '../../instances/instance';
-import type { InstanceIdentity } from '../../instances/instance';
+import { identityKeyOf, type InstanceIdentity } from '../../instances/instance';
 import { InstancesService } from '../../instances/instances.service';
 import { ProcessRegistry } from '../../instances/process-registry';
 import { probeMs, WindowOffers } from './window-offers';

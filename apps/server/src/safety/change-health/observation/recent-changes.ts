@@ -1,5 +1,4 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit, OnModuleDestroy } from '@nestjs/common';
+import { Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { PinoLogger } from 'nestjs-pino';
 import { Deadline } from '../../../common/deadline';
@@ -13,8 +12,7 @@ import { findPart } from '../../rollouts/conductor/rollout-parts';
 import { qualifyApp } from '../../instances/consumers.rules';
 import { hasWorkedWithChange } from '../../rollouts/rule/untried.rules';
 import { windowChangesOf, maxNotedChanges, maxOfferedKeys, NotedChanges, offeredKeysOf } from '../rule/noted-changes';
-import { maxOpeningDelayMs } from '../rule/window.rules';
-import type { NotedChange } from '../rule/window.rules';
+import { maxOpeningDelayMs, type NotedChange } from '../rule/window.rules';
 import { LoggedWindows } from '../log/logged-windows';
 import { openRowsOf } from '../log/stored-window.rules';
 

@@ -1,7 +1,6 @@
 // Finds the projects without an open window in which an app may just have restarted with a pending change.
 // ../rule/restarts.rules.ts has the rules, and ../rule/window.rules.ts defines the terms.
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { ProcessRegistry } from '../../instances/process-registry';

@@ -6,10 +6,8 @@
 // - `unreadKeys` are the configs that are pending in a process, which needs a restart to use them.
 // Times are in milliseconds, on this node's monotonic `ProcessRegistry.now`.
 import { Injectable } from '@nestjs/common';
-import { instanceKeyOf } from '../../instances/instance';
-import type { InstanceIdentity } from '../../instances/instance';
-import { follows, ProcessRegistry } from '../../instances/process-registry';
-import type { Follower, KnownProcess } from '../../instances/process-registry';
+import { type InstanceIdentity, instanceKeyOf } from '../../instances/instance';
+import { type Follower, follows, type KnownProcess, ProcessRegistry } from '../../instances/process-registry';
 import { HolderTracker } from '../../rollouts/conductor/holder-tracker';
 import { toProcess } from '../../rollouts/conductor/process-records';
 import type { WindowReport } from '../rule/evidence.rules';

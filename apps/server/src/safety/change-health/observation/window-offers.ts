@@ -8,17 +8,14 @@
 // - The times of windows and changes are on the leader's clock, since the epoch.
 // - `consensus.now` is this node's equivalent. It can differ from the leader's by `#leaderClockOffsetMs`.
 // - The times of streams (`openedAt`, `placedAt`) are on this node's monotonic clock, `registry.now`.
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit, OnModuleDestroy } from '@nestjs/common';
+import { Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { interleave } from '../../../common/interleave';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/pending-changes/rollouts.table';
-import { instanceKeyOf } from '../../instances/instance';
-import type { InstanceIdentity } from '../../instances/instance';
-import { follows, ProcessRegistry } from '../../instances/process-registry';
-import type { Follower, KnownProcess } from '../../instances/process-registry';
+import { type InstanceIdentity, instanceKeyOf } from '../../instances/instance';
+import { type Follower, follows, type KnownProcess, ProcessRegistry } from '../../instances/process-registry';
 import type { WatchStream } from '../../../delivery/read/watch/watch-stream';
 import type { HealthEventDto } from '../../../delivery/read/watch/watch-events.dto';
 import { appsOf } from '../../rollouts/rule/progress.rules';
@@ -26,14 +23,12 @@ import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
 import { turnsRecorded } from '../../turns/log/turns.events';
 import { findFirstInstances } from '../../turns/rule/gate.rules';
 import { windowChangesOf, maxOfferedKeyBytes, maxOfferedKeys, offeredKeysOf } from '../rule/noted-changes';
-import { counterPeriods, reportMs } from '../rule/window.rules';
-import type { NotedChange } from '../rule/window.rules';
+import { counterPeriods, type NotedChange, reportMs } from '../rule/window.rules';
 import { windowRecorded } from '../log/health.events';
 import { LoggedWindows } from '../log/logged-windows';
 import { RecentChanges } from './recent-changes';
 import { placeLimitsOf, selectReporters } from './places.rules';
-import { WatchedProcesses } from './watched-processes';
-import type { HealthStream } from './watched-processes';
+import { type HealthStream, WatchedProcesses } from './watched-processes';
 
 interface Offer {
   /** The ID of the window. */

@@ -5,8 +5,7 @@
 // Times are in milliseconds, on two clocks. Queries and results use the leader's `consensus.now`, which counts from the
 // epoch. Each node records its processes on its own monotonic `registry.now`. A query includes the leader's `now`, so
 // that times can be converted.
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { ProcessRegistry } from '../../instances/process-registry';

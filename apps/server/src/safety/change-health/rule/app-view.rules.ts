@@ -11,14 +11,11 @@ import { joinWorkers } from '../../judging/pools.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { AppView, Trial } from '../../judging/trial.rules';
 import type { AppContext } from './app-context.rules';
-import { clockToleranceMs, followsAny } from './evidence.rules';
-import type { WatchedProcess } from './evidence.rules';
+import { clockToleranceMs, followsAny, type WatchedProcess } from './evidence.rules';
 import type { PoolStarts } from './pool-starts.rules';
 import { isInRollout } from './rollout-holders.rules';
-import { hasChange, valuesOf } from './running-values.rules';
-import type { AppProcess } from './running-values.rules';
-import { reportMs, watchMs } from './window.rules';
-import type { HealthWindow, NotedChange } from './window.rules';
+import { type AppProcess, hasChange, valuesOf } from './running-values.rules';
+import { type HealthWindow, type NotedChange, reportMs, watchMs } from './window.rules';
 
 /** A service that its agent stops may send no goodbye. An agent sends one even if its service has crashed. */
 export const hasLeftCleanly = ({ hasLeft, wasStopped, loads, failures }: WatchedProcess): boolean =>

@@ -1,8 +1,7 @@
 // Describes an app's work for its restart turns (see ../../turns/rule/gate.rules.ts), from the logged window.
 import type { AppWork, Trouble } from '../../turns/rule/gate.rules';
 import { hasEndedProcesses } from './failure-kinds.rules';
-import { isOngoing } from './window.rules';
-import type { Failure, WatchedApp } from './window.rules';
+import { type Failure, isOngoing, type WatchedApp } from './window.rules';
 
 /**
  * Crashes and reported failures, which have a `key`, do not count. An instance that is down needs no turn, and one

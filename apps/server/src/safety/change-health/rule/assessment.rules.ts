@@ -8,14 +8,20 @@
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { minSampleSize } from '../../judging/baseline.rules';
-import { findReplacement, maxLiveAgeMs, watchedKeysOf } from './change-watch.rules';
-import type { Doubt, Watch } from './change-watch.rules';
+import { type Doubt, findReplacement, maxLiveAgeMs, type Watch, watchedKeysOf } from './change-watch.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { affectsWholeApp } from './failure-kinds.rules';
 import { adviseOn, describeFailure, describeLessLikely, describePriorFailure } from './messages.rules';
 import { startupMs } from '../../instances/process-kinds.rules';
-import { isOngoing, minHealthyMs, wasFailingAt, watchMs } from './window.rules';
-import type { Failure, WatchedApp, WatchedKey } from './window.rules';
+import {
+  type Failure,
+  isOngoing,
+  minHealthyMs,
+  wasFailingAt,
+  type WatchedApp,
+  type WatchedKey,
+  watchMs,
+} from './window.rules';
 
 /**
  * In order of precedence: a change has the first state that one of its apps has.

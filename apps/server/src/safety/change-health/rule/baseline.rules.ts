@@ -18,12 +18,10 @@ import { isFailureSignal } from '../../judging/signals.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
 import type { AppContext } from './app-context.rules';
 import { hasLeftCleanly } from './app-view.rules';
-import { clockToleranceMs } from './evidence.rules';
-import type { WatchedProcess } from './evidence.rules';
+import { clockToleranceMs, type WatchedProcess } from './evidence.rules';
 import { isInRollout } from './rollout-holders.rules';
 import { mayBeCold } from './running-values.rules';
-import { counterPeriods, isOngoing } from './window.rules';
-import type { Failure, HealthWindow, WatchedApp } from './window.rules';
+import { counterPeriods, type Failure, type HealthWindow, isOngoing, type WatchedApp } from './window.rules';
 
 /** A baseline's share of failures may exceed a share that the app has shown since by at most this much. */
 const maxExcessShare = 0.1;

@@ -7,8 +7,16 @@
 // milliseconds since the epoch.
 import { overlapOf } from './counted-work.rules';
 import { exceedsOffer } from './noted-changes';
-import { maxApps, maxOvertimeMs, reportMs, watchMs } from './window.rules';
-import type { HealthWindow, NotedChange, Restart, WatchedKey } from './window.rules';
+import {
+  type HealthWindow,
+  maxApps,
+  maxOvertimeMs,
+  type NotedChange,
+  reportMs,
+  type Restart,
+  type WatchedKey,
+  watchMs,
+} from './window.rules';
 
 export interface WindowHistory {
   /** The logged windows that overlap the ten minutes after the change or one of its restarts, oldest first. */

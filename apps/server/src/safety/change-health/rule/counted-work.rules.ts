@@ -7,8 +7,14 @@
 import { groupBy } from '../../../common/group-by';
 import type { AppContext } from './app-context.rules';
 import type { StepWork } from './samples.rules';
-import { maxPauseMs, reportMs } from './window.rules';
-import type { MissingChanges, NotedChange, Period, WorkPeriod } from './window.rules';
+import {
+  maxPauseMs,
+  type MissingChanges,
+  type NotedChange,
+  type Period,
+  reportMs,
+  type WorkPeriod,
+} from './window.rules';
 
 const maxWorkPeriods = 40;
 /** Limits the characters of all `unreadKeys` in an app's periods, because the periods are stored in the log. */

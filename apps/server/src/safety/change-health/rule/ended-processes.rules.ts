@@ -13,20 +13,22 @@
 import { judgeExits } from '../../judging/exits.rules';
 import { restartedGroup } from '../../judging/groups.rules';
 import { judgeLosses } from '../../judging/loss-comparison.rules';
-import { earlyLossMs, findLosses, mayBeSigterm, replacementMs } from '../../judging/losses.rules';
-import type { Loss } from '../../judging/losses.rules';
-import { heardAtOf, instancesOf, isLive, isSilent, silentAfterMs } from '../../judging/process.rules';
-import type { ObservedProcess } from '../../judging/process.rules';
+import { earlyLossMs, findLosses, type Loss, mayBeSigterm, replacementMs } from '../../judging/losses.rules';
+import {
+  heardAtOf,
+  instancesOf,
+  isLive,
+  isSilent,
+  type ObservedProcess,
+  silentAfterMs,
+} from '../../judging/process.rules';
 import type { AppView, Finding } from '../../judging/trial.rules';
 import type { AppContext, Symptom } from './app-context.rules';
 import { workedUntil } from './app-view.rules';
-import { clockToleranceMs, followsAny } from './evidence.rules';
-import type { WatchedProcess } from './evidence.rules';
-import { mayHaveChange, valuesOf } from './running-values.rules';
-import type { AppProcess } from './running-values.rules';
+import { clockToleranceMs, followsAny, type WatchedProcess } from './evidence.rules';
+import { type AppProcess, mayHaveChange, valuesOf } from './running-values.rules';
 import { findSuspects } from './suspects.rules';
-import { reportMs } from './window.rules';
-import type { NotedChange, UntestedChange } from './window.rules';
+import { type NotedChange, reportMs, type UntestedChange } from './window.rules';
 
 /**
  * A process sends its first report while it connects, before it has read anything. Its second report follows one

@@ -5,8 +5,7 @@
 //   reports its work and which of those configs it uses.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import type { Counters } from '../../instances/counters.rules';
-import { mergeProcess } from '../../judging/process.rules';
-import type { Process } from '../../judging/process.rules';
+import { mergeProcess, type Process } from '../../judging/process.rules';
 
 /** A reporter sends this every five seconds. */
 export interface WindowReport {

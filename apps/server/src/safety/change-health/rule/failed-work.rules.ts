@@ -11,8 +11,7 @@
 //
 // In each step, `judgeApp` in verdict.rules.ts calls `findPriorFailures`, `stepTracks` and `findFailedWork`, in this
 // order. Its `view` is the same app in the form that the rules in ../../judging take.
-import { addCounts, noCount } from '../../instances/counters.rules';
-import type { Count } from '../../instances/counters.rules';
+import { addCounts, type Count, noCount } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import { failingDebt, scoreSamples } from '../../judging/debt.rules';
 import { isSuspicious, judgeFailure, newLeaderWatchMs } from '../../judging/failures.rules';
@@ -21,15 +20,12 @@ import type { Scorecard } from '../../judging/scorecard.rules';
 import { isFailureSignal } from '../../judging/signals.rules';
 import type { AppView } from '../../judging/trial.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
-import { isLeaderNew, listArrivals } from './app-context.rules';
-import type { AppContext, Symptom } from './app-context.rules';
+import { type AppContext, isLeaderNew, listArrivals, type Symptom } from './app-context.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { isInRollout } from './rollout-holders.rules';
 import { mayBeCold, mayHaveChange } from './running-values.rules';
-import { samplesIn, scoreWork } from './samples.rules';
-import type { NewWork, StepWork } from './samples.rules';
-import { counterPeriods, recentWorkMs, reportMs } from './window.rules';
-import type { NotedChange, UntestedChange } from './window.rules';
+import { type NewWork, samplesIn, scoreWork, type StepWork } from './samples.rules';
+import { counterPeriods, type NotedChange, recentWorkMs, reportMs, type UntestedChange } from './window.rules';
 
 /** A stretch of failed work in one signal. */
 interface FailureRun {

@@ -1,15 +1,20 @@
 // Prepares one app's evidence for a step: the values that each process runs, the restarts that have first used a change,
 // and which of a rollout's holders are judged here too. window.rules.ts defines the terms.
 import { sumCountedWork } from './counted-work.rules';
-import { clockToleranceMs } from './evidence.rules';
-import type { WindowEvidence } from './evidence.rules';
-import { updatePoolStarts } from './pool-starts.rules';
-import type { PoolStarts } from './pool-starts.rules';
+import { clockToleranceMs, type WindowEvidence } from './evidence.rules';
+import { type PoolStarts, updatePoolStarts } from './pool-starts.rules';
 import { followRestarts } from './restarts.rules';
 import { withoutCandidate } from './rollout-holders.rules';
 import { mayHaveChange, toAppProcesses, valuesOf } from './running-values.rules';
-import { isOngoing, minProofMs } from './window.rules';
-import type { LastGood, NotedChange, UntestedChange, WatchedApp, WorkPeriod } from './window.rules';
+import {
+  isOngoing,
+  type LastGood,
+  minProofMs,
+  type NotedChange,
+  type UntestedChange,
+  type WatchedApp,
+  type WorkPeriod,
+} from './window.rules';
 
 /** The time within which a change that fails everything is called worse. */
 const verdictMs = 35_000;

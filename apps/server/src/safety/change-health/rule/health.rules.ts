@@ -8,12 +8,25 @@
 import { listNames } from '../../../common/problems/list-names';
 import { qualifyApp } from '../../instances/consumers.rules';
 import type { Count } from '../../instances/counters.rules';
-import { assessApp, cannotTell, healthStates, historiesOf, undecidedStateOf } from './assessment.rules';
-import type { Assessment, HealthState } from './assessment.rules';
-import { findBlindSpot, isAwaited, watchedKeysOf, watchPublication, watchRestarts } from './change-watch.rules';
-import type { Watch, WindowHistory } from './change-watch.rules';
-import { maxSuspects } from './window.rules';
-import type { NotedChange } from './window.rules';
+import {
+  assessApp,
+  type Assessment,
+  cannotTell,
+  type HealthState,
+  healthStates,
+  historiesOf,
+  undecidedStateOf,
+} from './assessment.rules';
+import {
+  findBlindSpot,
+  isAwaited,
+  type Watch,
+  watchedKeysOf,
+  watchPublication,
+  watchRestarts,
+  type WindowHistory,
+} from './change-watch.rules';
+import { maxSuspects, type NotedChange } from './window.rules';
 
 /** How a change reached a consumer, which is a project that links another project's shared config. */
 export interface Link {

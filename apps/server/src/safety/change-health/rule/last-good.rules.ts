@@ -10,8 +10,15 @@ import { affectsWholeApp } from './failure-kinds.rules';
 import { maxOfferedKeyBytes } from './noted-changes';
 import { hasChange, valuesOf } from './running-values.rules';
 import { countsRequests } from './samples.rules';
-import { isOngoing, watchMs } from './window.rules';
-import type { HealthWindow, LastGood, NotedChange, UntestedChange, WatchedApp } from './window.rules';
+import {
+  type HealthWindow,
+  isOngoing,
+  type LastGood,
+  type NotedChange,
+  type UntestedChange,
+  type WatchedApp,
+  watchMs,
+} from './window.rules';
 
 const minTestMs = 60_000;
 // These bound the size of a window in the log.

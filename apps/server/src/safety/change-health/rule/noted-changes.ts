@@ -3,8 +3,7 @@
 // A window is the period after changes in which the project's apps are observed. Its offer is the event that asks the
 // clients to report, and lists the changed keys, so that they can say which ones they use. window.rules.ts describes
 // the fields of a window. Times are on the cluster's clock, `consensus.now`.
-import { maxOvertimeMs, watchMs } from './window.rules';
-import type { HealthWindow, NotedChange } from './window.rules';
+import { type HealthWindow, maxOvertimeMs, type NotedChange, watchMs } from './window.rules';
 
 /** An older change can no longer be blamed: its ten minutes are over, and so is the wait for a late verdict. */
 export const changeMemoryMs = watchMs + maxOvertimeMs;

@@ -8,8 +8,7 @@ import { groupBy } from '../../../common/group-by';
 import type { Counters } from '../../instances/counters.rules';
 import { pendingKeysOf } from '../../instances/pending-restarts.rules';
 import { doesWork, isLongRunning } from '../../instances/process-kinds.rules';
-import { followsAny } from './evidence.rules';
-import type { WatchedProcess } from './evidence.rules';
+import { followsAny, type WatchedProcess } from './evidence.rules';
 import { reportMs } from './window.rules';
 
 /** Returns the work that a process has reported: along with its pending configs, and since the window began. */

@@ -9,30 +9,24 @@
 // defines `AppContext`. An `AppView` is the same app in the terms of a rollout, so its holders are the app's reporters.
 // Times are in milliseconds since the epoch.
 import { groupBy } from '../../../common/group-by';
-import { noCounters } from '../../instances/counters.rules';
-import type { Counters } from '../../instances/counters.rules';
+import { type Counters, noCounters } from '../../instances/counters.rules';
 import { baselineOf } from '../../judging/baseline.rules';
-import { scoreSamples } from '../../judging/debt.rules';
-import type { Sample } from '../../judging/debt.rules';
+import { type Sample, scoreSamples } from '../../judging/debt.rules';
 import { findLosses } from '../../judging/losses.rules';
 import { heardAtOf, isLive, silentAfterMs } from '../../judging/process.rules';
 import { isFailureSignal } from '../../judging/signals.rules';
 import { extendStreak, newStreak } from '../../judging/streak.rules';
 import type { AppView } from '../../judging/trial.rules';
 import { noWork, sumWork } from '../../judging/work.rules';
-import { isLeaderNew, listArrivals } from './app-context.rules';
-import type { AppContext } from './app-context.rules';
+import { type AppContext, isLeaderNew, listArrivals } from './app-context.rules';
 import { lowerBaseline } from './baseline.rules';
 import { findEndedProcesses, findLatestLost, findMissing, holdersOf } from './ended-processes.rules';
 import { priorFailureShare } from './failed-work.rules';
 import { hasEndedProcesses, explainsOthers, isServiceFailure } from './failure-kinds.rules';
 import { failureReportsOf, provesFailure, runningOf } from './reported-failures.rules';
-import { hasChange, valuesOf } from './running-values.rules';
-import type { AppProcess } from './running-values.rules';
-import { samplesIn } from './samples.rules';
-import type { StepWork } from './samples.rules';
-import { isBlamed, isOngoing, reportMs, wasFailingAt, watchMs } from './window.rules';
-import type { Failure, WatchedApp } from './window.rules';
+import { type AppProcess, hasChange, valuesOf } from './running-values.rules';
+import { samplesIn, type StepWork } from './samples.rules';
+import { type Failure, isBlamed, isOngoing, reportMs, wasFailingAt, type WatchedApp, watchMs } from './window.rules';
 
 /** The good work of a failed signal, summed over the app. */
 interface AppStreak {

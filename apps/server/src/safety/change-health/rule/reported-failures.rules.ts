@@ -8,13 +8,11 @@ import { groupBy } from '../../../common/group-by';
 import { instancesOf, silentAfterMs } from '../../judging/process.rules';
 import type { AppContext, Symptom } from './app-context.rules';
 import { findChangesOf } from './ended-processes.rules';
-import { clockToleranceMs } from './evidence.rules';
-import type { ReportedFailure, WatchedProcess } from './evidence.rules';
+import { clockToleranceMs, type ReportedFailure, type WatchedProcess } from './evidence.rules';
 import { isServiceFailure, minUnhealthyShare } from './failure-kinds.rules';
 import { isInRollout } from './rollout-holders.rules';
 import type { AppProcess } from './running-values.rules';
-import { reportMs } from './window.rules';
-import type { NotedChange, UntestedChange } from './window.rules';
+import { type NotedChange, reportMs, type UntestedChange } from './window.rules';
 
 interface FailureReport extends ReportedFailure, Pick<WatchedProcess, 'instance'> {
   /** Set if the service failed to start in its turn: the log index of the value. */

@@ -1,5 +1,4 @@
-import { WatchedProject } from '../../../../../../test/support/safety/watched-project';
-import type { ScriptedProcess } from '../../../../../../test/support/safety/watched-project';
+import { type ScriptedProcess, WatchedProject } from '../../../../../../test/support/safety/watched-project';
 import { openSuspectsOf } from './window.rules';
 
 let project: WatchedProject;

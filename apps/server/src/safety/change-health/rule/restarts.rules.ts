@@ -8,10 +8,15 @@ import { loadToleranceMs } from '../../judging/agents.rules';
 import type { FailedRestart } from './evidence.rules';
 import { isSideProcess, pendingKeysOfApp } from './pending.rules';
 import { isInRollout } from './rollout-holders.rules';
-import { hasChange, mayHaveChange, valuesOf } from './running-values.rules';
-import type { AppProcess } from './running-values.rules';
-import { maxOpeningDelayMs, reportMs } from './window.rules';
-import type { HealthWindow, Restart, RestartMark, UntestedChange } from './window.rules';
+import { type AppProcess, hasChange, mayHaveChange, valuesOf } from './running-values.rules';
+import {
+  type HealthWindow,
+  maxOpeningDelayMs,
+  reportMs,
+  type Restart,
+  type RestartMark,
+  type UntestedChange,
+} from './window.rules';
 
 /** One app in one step. */
 interface AppStarts {

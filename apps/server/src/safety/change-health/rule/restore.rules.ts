@@ -1,7 +1,6 @@
 // Decides which configs the restore of the last good values changes. window.rules.ts defines the terms.
 import { findLastGoodIndexes } from './last-good.rules';
-import { isBlamed, isOngoing } from './window.rules';
-import type { HealthWindow } from './window.rules';
+import { type HealthWindow, isBlamed, isOngoing } from './window.rules';
 
 /** A failure without suspects began with the last good values, so restoring them would not end it. */
 export const findRestorableApps = ({ closedAt, apps }: HealthWindow): readonly string[] =>

@@ -3,8 +3,7 @@
 // that change had not been seen to work before their candidate.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { loadAt } from '../../judging/agents.rules';
-import { clockToleranceMs } from './evidence.rules';
-import type { WatchedProcess, WindowEvidence } from './evidence.rules';
+import { clockToleranceMs, type WatchedProcess, type WindowEvidence } from './evidence.rules';
 
 /** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */
 const candidateAftermathMs = 35_000;

@@ -1,5 +1,4 @@
-import { WatchedProject } from '../../../../../../test/support/safety/watched-project';
-import type { ScriptedProcess } from '../../../../../../test/support/safety/watched-project';
+import { type ScriptedProcess, WatchedProject } from '../../../../../../test/support/safety/watched-project';
 import { findLastGoodIndexes } from './last-good.rules';
 import { workingAppsOf } from './window.rules';
 

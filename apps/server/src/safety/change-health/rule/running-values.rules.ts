@@ -7,8 +7,7 @@
 import { earlyLossMs } from '../../judging/losses.rules';
 import { loadAt } from '../../judging/agents.rules';
 import type { PoolStarts } from './pool-starts.rules';
-import { followsAny } from './evidence.rules';
-import type { WatchedProcess } from './evidence.rules';
+import { followsAny, type WatchedProcess } from './evidence.rules';
 import { pendingByInstance } from './pending.rules';
 import type { MissingChanges, NotedChange, Period } from './window.rules';
 

@@ -6,11 +6,9 @@
 // window.rules.ts defines window, roll-over and pending, and evidence.rules.ts the fields of a process and its report.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { groupBy } from '../../../common/group-by';
-import { addCounts, noCount, noCounters, subtract } from '../../instances/counters.rules';
-import type { Count, Counters } from '../../instances/counters.rules';
+import { addCounts, type Count, type Counters, noCount, noCounters, subtract } from '../../instances/counters.rules';
 import { loadAt, loadToleranceMs } from '../../judging/agents.rules';
-import { scoreSamples } from '../../judging/debt.rules';
-import type { Rating, Sample } from '../../judging/debt.rules';
+import { type Rating, type Sample, scoreSamples } from '../../judging/debt.rules';
 import { hasMostlyFailed } from '../../judging/failures.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import type { AppBaseline } from '../../judging/trial.rules';
@@ -19,10 +17,8 @@ import type { AppContext } from './app-context.rules';
 import type { WindowReport } from './evidence.rules';
 import { knownCountersOf } from './pending.rules';
 import { isInRollout } from './rollout-holders.rules';
-import { findMissingChanges, hasChange, valuesOf } from './running-values.rules';
-import type { AppProcess, RunningValues } from './running-values.rules';
-import { reportMs } from './window.rules';
-import type { MissingChanges, NotedChange } from './window.rules';
+import { type AppProcess, findMissingChanges, hasChange, type RunningValues, valuesOf } from './running-values.rules';
+import { type MissingChanges, type NotedChange, reportMs } from './window.rules';
 
 /** The last report that was counted for each process. Its totals are subtracted from those of the next one. */
 export type LastReports = ReadonlyMap<string, WindowReport>;

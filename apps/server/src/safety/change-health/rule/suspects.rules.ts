@@ -1,11 +1,18 @@
 // Names the suspects of a failure: the difference between the app's last good values and those that fail, newest first.
 // Changes that were made while the app was already failing are left out. Without a suspect, the changes of the last ten
 // minutes are less likely causes. window.rules.ts defines the other terms.
-import { listArrivals } from './app-context.rules';
-import type { AppContext, Symptom } from './app-context.rules';
+import { type AppContext, listArrivals, type Symptom } from './app-context.rules';
 import { explainsOthers, isServiceFailure, isServiceOutage } from './failure-kinds.rules';
-import { isOngoing, maxSuspects, wasFailingAt, watchMs } from './window.rules';
-import type { Failure, NotedChange, UntestedChange, WatchedApp } from './window.rules';
+import {
+  type Failure,
+  isOngoing,
+  maxSuspects,
+  type NotedChange,
+  type UntestedChange,
+  wasFailingAt,
+  type WatchedApp,
+  watchMs,
+} from './window.rules';
 
 /** Returns whether both concern the same config or, if neither names one, the same signal. */
 export function isSameKind(known: Failure, { failure }: Symptom): boolean {

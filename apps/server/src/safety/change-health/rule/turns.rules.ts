@@ -2,8 +2,7 @@
 // ../../turns/rule/turn.rules.ts. An instance that fails to start is soon gone, but its turn stays in the log.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { findUnavailable } from '../../turns/rule/availability.rules';
-import { hasReportedFailure, isPublished } from '../../turns/rule/turn.rules';
-import type { AppTurns } from '../../turns/rule/turn.rules';
+import { type AppTurns, hasReportedFailure, isPublished } from '../../turns/rule/turn.rules';
 import type { AwaitedInstance, FailedRestart } from './evidence.rules';
 
 /** A failure with a candidate halts its rollout, and is no evidence against the published values. */

@@ -10,8 +10,7 @@
 import { isSuspicious } from '../../judging/failures.rules';
 import { findOutlier } from '../../judging/outlier.rules';
 import type { AppView } from '../../judging/trial.rules';
-import { stepRecentCounts } from './affected-instances.rules';
-import type { RecentCounts } from './affected-instances.rules';
+import { type RecentCounts, stepRecentCounts } from './affected-instances.rules';
 import type { AppContext, Symptom } from './app-context.rules';
 import { toAppView } from './app-view.rules';
 import { withBaseline } from './baseline.rules';
@@ -27,22 +26,27 @@ import {
   isSuspectedNow,
   ongoingOnsetOf,
   stepTracks,
+  type Track,
+  type TrackStep,
 } from './failed-work.rules';
-import type { Track, TrackStep } from './failed-work.rules';
 import { affectsWholeApp, hasEndedProcesses } from './failure-kinds.rules';
 import { advanceLastGood } from './last-good.rules';
 import type { PoolStarts } from './pool-starts.rules';
-import { stepStreaks, withRecoveries } from './recovery.rules';
-import type { Streaks } from './recovery.rules';
+import { stepStreaks, type Streaks, withRecoveries } from './recovery.rules';
 import { findReportedFailures } from './reported-failures.rules';
 import { hasChange } from './running-values.rules';
-import { countsRequests, sumRequests, takeSamples } from './samples.rules';
-import type { LastReports, StepWork } from './samples.rules';
+import { countsRequests, type LastReports, type StepWork, sumRequests, takeSamples } from './samples.rules';
 import { covers, findSuspects, indexesOf, isSameKind, toFailure, withLaterSuspects } from './suspects.rules';
-import { isFailingNow, isOngoing, watchMs } from './window.rules';
-import type { Failure, LastGood, UntestedChange, WatchedApp } from './window.rules';
-import { noLatestWork, stepLatestWork, toGate } from './working.rules';
-import type { LatestWork } from './working.rules';
+import {
+  type Failure,
+  isFailingNow,
+  isOngoing,
+  type LastGood,
+  type UntestedChange,
+  type WatchedApp,
+  watchMs,
+} from './window.rules';
+import { type LatestWork, noLatestWork, stepLatestWork, toGate } from './working.rules';
 
 /** What the leader remembers about an app from one step to the next. It is not stored in the log. */
 export interface AppLedger {

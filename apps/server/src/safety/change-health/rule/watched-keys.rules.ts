@@ -5,11 +5,9 @@
 // window.rules.ts defines the terms, such as step and sign, and the fields of a `WatchedKey`. Times are on the leader's
 // clock.
 import { doesWork } from '../../instances/process-kinds.rules';
-import { earliestOf } from './evidence.rules';
-import type { WatchedProcess } from './evidence.rules';
+import { earliestOf, type WatchedProcess } from './evidence.rules';
 import { knownCountersOf, pendingKeysOfApp } from './pending.rules';
-import { reportMs } from './window.rules';
-import type { NotedChange, WatchedKey } from './window.rules';
+import { type NotedChange, reportMs, type WatchedKey } from './window.rules';
 
 /** How one app uses the changed configs in one step. */
 export interface KeyUse {

@@ -1,5 +1,4 @@
-import { WatchedProject } from '../../../../../../test/support/safety/watched-project';
-import type { ScriptedProcess } from '../../../../../../test/support/safety/watched-project';
+import { type ScriptedProcess, WatchedProject } from '../../../../../../test/support/safety/watched-project';
 import { maxNotedChanges } from './noted-changes';
 import { closeWindow, failingAppsOf, openSuspectsOf, workingAppsOf } from './window.rules';
 

@@ -8,28 +8,32 @@ import { groupBy } from '../../../common/group-by';
 import { joinAgents } from '../../judging/agents.rules';
 import { newLeaderWatchMs } from '../../judging/failures.rules';
 import { carryOverBaselines, openApp } from './baseline.rules';
-import { clockToleranceMs, earliestOf, followsAny } from './evidence.rules';
-import type { WatchedProcess, WindowEvidence } from './evidence.rules';
+import { clockToleranceMs, earliestOf, followsAny, type WatchedProcess, type WindowEvidence } from './evidence.rules';
 import { followApp } from './followed-app.rules';
 import { carryOverLastGood, findUntested, lastGoodOf } from './last-good.rules';
 import { windowChangesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { followTurns, withRestarts } from './restarts.rules';
 import { indexesOf } from './suspects.rules';
-import { judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
-import type { AppLedger } from './verdict.rules';
+import { type AppLedger, judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
 import { stepKey, toKeyUse } from './watched-keys.rules';
 import {
   closeWindow,
+  type HealthWindow,
   isOngoing,
   maxApps,
   maxOpeningDelayMs,
   maxOvertimeMs,
+  type NotedChange,
+  type Period,
   reportMs,
+  type Restart,
+  type Transition,
   transitionsOf,
+  type WatchedApp,
+  type WatchedKey,
   watchMs,
   worseAppsOf,
 } from './window.rules';
-import type { HealthWindow, NotedChange, Period, Restart, Transition, WatchedApp, WatchedKey } from './window.rules';
 
 export interface WindowLedger {
   /** The current state, which is newer than the logged one. */

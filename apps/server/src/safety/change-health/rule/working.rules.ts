@@ -2,23 +2,27 @@
 // faster answer than a verdict, and neither blames a change. window.rules.ts defines the terms.
 // Times are on the leader's clock.
 import { groupBy } from '../../../common/group-by';
-import { noCounters } from '../../instances/counters.rules';
-import type { Counters } from '../../instances/counters.rules';
+import { type Counters, noCounters } from '../../instances/counters.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
 import { hasMostlyFailed } from '../../judging/failures.rules';
 import { replacementMs } from '../../judging/losses.rules';
 import { instancesOf, silentAfterMs } from '../../judging/process.rules';
 import { addCounters, countSuccesses } from '../../judging/work.rules';
-import { findAffectedInstances } from './affected-instances.rules';
-import type { RecentCounts } from './affected-instances.rules';
+import { findAffectedInstances, type RecentCounts } from './affected-instances.rules';
 import type { AppContext } from './app-context.rules';
 import { hasLeftCleanly } from './app-view.rules';
 import { sumCountedWork } from './counted-work.rules';
 import type { AppProcess } from './running-values.rules';
-import { countsRequests, sumRequests } from './samples.rules';
-import type { NewWork } from './samples.rules';
-import { isOngoing, maxPauseMs, minProofMs, recentWorkMs, reportMs } from './window.rules';
-import type { Gate, UntestedChange } from './window.rules';
+import { countsRequests, type NewWork, sumRequests } from './samples.rules';
+import {
+  type Gate,
+  isOngoing,
+  maxPauseMs,
+  minProofMs,
+  recentWorkMs,
+  reportMs,
+  type UntestedChange,
+} from './window.rules';
 
 /** The last time at which an instance's requests and jobs mostly failed, or its service was down after a failure. */
 interface InstanceFailure {

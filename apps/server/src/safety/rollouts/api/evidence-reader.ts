@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Deadline } from '../../../common/deadline';
 import { isActive } from '../../../content/write-gate/rollout.rules';
-import { RolloutEvidenceEntity } from '../../../content/pending-changes/rollout.entity';
-import type { Rollout } from '../../../content/pending-changes/rollout.entity';
+import { type Rollout, RolloutEvidenceEntity } from '../../../content/pending-changes/rollout.entity';
 import { rollouts } from '../../../content/pending-changes/rollouts.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
@@ -12,17 +11,14 @@ import { assessApps } from '../evidence/assessment.rules';
 import { isHarmed } from '../evidence/findings.rules';
 import { isInRecoveryWindow } from '../evidence/recovery-window.rules';
 import { describeRecovery, hasRejectedOrCrashed, newWatch } from '../evidence/recovery.rules';
-import { noEvidence } from '../evidence/summary.rules';
-import type { EvidenceSummary, SummaryRow } from '../evidence/summary.rules';
+import { type EvidenceSummary, noEvidence, type SummaryRow } from '../evidence/summary.rules';
 import type { Count } from '../../instances/counters.rules';
 import { showSignal } from '../rule/hidden-outcomes.rules';
-import { progressOf } from '../rule/progress.rules';
-import type { AppProgress } from '../rule/progress.rules';
+import { type AppProgress, progressOf } from '../rule/progress.rules';
 import type { EvidenceCountsDto, EvidenceDto } from './evidence.dto';
 import type { RolloutDto } from './rollouts.dto';
 import { countSpared } from '../evidence/spared.rules';
-import { showRecovery } from './rollout-view.rules';
-import type { RolloutView } from './rollout-view.rules';
+import { type RolloutView, showRecovery } from './rollout-view.rules';
 
 type EvidenceFields = Pick<RolloutDto, 'evidence' | 'assessments' | 'recovery' | 'spared'>;
 

@@ -3,8 +3,7 @@ import { IsBoolean, IsIn, IsInt, IsOptional, IsString, Length, Max, MaxLength, M
 import { findCountersProblem, ReportedCountersDto } from '../../instances/counters.dto';
 import { maxNameLength } from '../../instances/instance';
 import { AppliedDto, ReportedKeysProperty } from '../../instances/instances.dto';
-import { healthStatuses } from '../../judging/process.rules';
-import type { HealthStatus } from '../../judging/process.rules';
+import { type HealthStatus, healthStatuses } from '../../judging/process.rules';
 
 const maxReasonLength = 2_000;
 const milliseconds = { type: 'integer', minimum: 0, default: 0 } as const;

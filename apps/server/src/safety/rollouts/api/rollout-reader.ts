@@ -5,40 +5,48 @@ import { projectRole } from '../../../access/roles/roles.permissions';
 import { projectsVisibleTo, requireVisibleFamily } from '../../../changes/changesets/visible-projects';
 import { SupersededRollouts } from '../../../changes/changesets/warnings/superseded-rollouts';
 import { groupBy } from '../../../common/group-by';
-import { decodeCursor, rejectCursor, toPage } from '../../../common/http/pagination/page';
-import type { Page } from '../../../common/http/pagination/page';
+import { decodeCursor, type Page, rejectCursor, toPage } from '../../../common/http/pagination/page';
 import type { RequestContext } from '../../../common/http/request-context';
 import { reject } from '../../../common/problems/rejected';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { hasRequiredRoles } from '../../../content/write-gate/change-request.rules';
 import { activeRolloutOf, isActive, publicStateOf } from '../../../content/write-gate/rollout.rules';
 import { checksOf, ignoredSignalsOf, stagesOf } from '../../../content/write-gate/stages.rules';
-import { RolloutEventEntity } from '../../../content/pending-changes/rollout.entity';
-import type { Rollout } from '../../../content/pending-changes/rollout.entity';
+import { type Rollout, RolloutEventEntity } from '../../../content/pending-changes/rollout.entity';
 import { rollouts } from '../../../content/pending-changes/rollouts.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { locateApp } from '../../instances/consumers.rules';
 import { instanceKeyOf } from '../../instances/instance';
-import { holdsChange, isLive, reportOf } from '../../judging/process.rules';
-import type { InstanceName, ObservedProcess } from '../../judging/process.rules';
+import { holdsChange, type InstanceName, isLive, type ObservedProcess, reportOf } from '../../judging/process.rules';
 import { isVisible } from '../commands/rollout-access.rules';
 import { configsOf, RolloutSurvey } from '../conductor/rollout-survey';
 import { rolesOf } from '../rule/cuts.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { findSuspicious } from '../rule/failed-work.rules';
-import { appsOf, progressOf, stageEndOf, isWorkRequired } from '../rule/progress.rules';
-import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
+import {
+  type AppProgress,
+  appsOf,
+  isWorkRequired,
+  type PickedInstance,
+  type Progress,
+  progressOf,
+  stageEndOf,
+} from '../rule/progress.rules';
 import { listWithheldReasons } from '../rule/rejections.rules';
 import { describeUntested, describeUntried } from '../rule/untried.rules';
 import { describeRejection, judge } from '../rule/verdict.rules';
 import { EvidenceReader } from './evidence-reader';
 import { concernsProjectsSql, hasConsumerIn, ownersLinkedBy } from './linked-rollouts';
-import { findView, showReason, showTitle, viewOf } from './rollout-view.rules';
-import type { RolloutView } from './rollout-view.rules';
-import { instanceStates } from './rollouts.dto';
-import type { InstanceState, ListRolloutsQuery, RolloutAppDto, RolloutDto, RolloutSummaryDto } from './rollouts.dto';
+import { findView, type RolloutView, showReason, showTitle, viewOf } from './rollout-view.rules';
+import {
+  type InstanceState,
+  instanceStates,
+  type ListRolloutsQuery,
+  type RolloutAppDto,
+  type RolloutDto,
+  type RolloutSummaryDto,
+} from './rollouts.dto';
 
 type Details = Pick<
   RolloutDto,

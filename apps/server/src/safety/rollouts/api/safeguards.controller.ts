@@ -13,8 +13,12 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { setSafeguards, setSafeguardsV2 } from '../commands/set-safeguards.command';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
-import { findIgnoredReadsRejection, isWeaker, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
-import type { Safeguards } from '../../../content/write-gate/safeguards.rules';
+import {
+  findIgnoredReadsRejection,
+  isWeaker,
+  type Safeguards,
+  safeguardsOf,
+} from '../../../content/write-gate/safeguards.rules';
 import {
   PrometheusCheckDto,
   ChecksProperty,

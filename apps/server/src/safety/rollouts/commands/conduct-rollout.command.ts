@@ -12,10 +12,14 @@ import { changeRequests } from '../../../content/pending-changes/change-request.
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import type { InstanceName } from '../../judging/process.rules';
 import { withoutLostLinks } from '../rule/consumers.rules';
-import { appsOf, isLastStage } from '../rule/progress.rules';
-import type { AppProgress } from '../rule/progress.rules';
-import { requireUnchanged, resultOf, rolloutAuditNote } from './rollout-access.rules';
-import type { JudgedState, RolloutResult } from './rollout-access.rules';
+import { type AppProgress, appsOf, isLastStage } from '../rule/progress.rules';
+import {
+  type JudgedState,
+  requireUnchanged,
+  resultOf,
+  rolloutAuditNote,
+  type RolloutResult,
+} from './rollout-access.rules';
 
 export interface UpdateRollout extends JudgedState {
   readonly apps: readonly AppProgress[];

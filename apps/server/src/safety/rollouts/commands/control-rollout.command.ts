@@ -2,8 +2,7 @@ import type { Emergency } from '../../../content/write-gate/change-intent.rules'
 import { recordEmergency } from '../../../content/write-gate/enforce-protection.rules';
 import { findEmergencyRejection, writeRulesOf } from '../../../content/write-gate/write-policy.rules';
 import { reject } from '../../../common/problems/rejected';
-import { defineCommand } from '../../../storage/consensus/command';
-import type { ApplyContext } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { requireProjectRole } from '../../../access/roles/roles.permissions';
 import { anyUser } from '../../../access/users/users.permissions';
@@ -11,8 +10,7 @@ import type { RolloutEntity } from '../../../content/pending-changes/rollout.ent
 import { isActive, saveRollout } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/pending-changes/rollouts.table';
 import { safeguardsOf } from '../../../content/write-gate/safeguards.rules';
-import { requireVisible, resultOf, rolloutAuditNote } from './rollout-access.rules';
-import type { RolloutResult } from './rollout-access.rules';
+import { requireVisible, resultOf, rolloutAuditNote, type RolloutResult } from './rollout-access.rules';
 
 export type RolloutAction = 'pause' | 'resume' | 'halt' | 'finish';
 

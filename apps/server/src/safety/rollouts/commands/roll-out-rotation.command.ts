@@ -1,9 +1,9 @@
 // Starts and finishes the rollout of a secret's new (pending) value. Each config that uses the secret gets a candidate
 // with the same content, which refers to the pending value instead of the current one.
 import { anyUser } from '../../../access/users/users.permissions';
-import type { PublishRotation } from '../../../changes/change-requests/commands/publish-rotation.command';
 import {
   publishRepeatedRotation,
+  type PublishRotation,
   publishRotation,
 } from '../../../changes/change-requests/commands/publish-rotation.command';
 import {
@@ -14,17 +14,13 @@ import {
 import { recordPublished } from '../../../changes/changesets/publication.rules';
 import { requireConfigsUnchangedSince } from '../../../content/configs/secret-usage';
 import { withSecretVersion, pendingVersion } from '../../../content/secret-values/secret.rules';
-import type { WrittenSecret } from '../../../content/secrets/commands/put-secret.command';
-import { writeSecret } from '../../../content/secrets/commands/put-secret.command';
-import type { Repeatable } from '../../../content/secrets/commands/repeat-secret.command';
-import { keepCurrentValue, toRotation } from '../../../content/secrets/commands/repeat-secret.command';
+import { writeSecret, type WrittenSecret } from '../../../content/secrets/commands/put-secret.command';
+import { keepCurrentValue, type Repeatable, toRotation } from '../../../content/secrets/commands/repeat-secret.command';
 import { rolloutOfConfig, rolloutRunningError, saveRollout } from '../../../content/write-gate/rollout.rules';
 import { candidates } from '../../../content/pending-changes/rollouts.table';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
-import { rolloutAuditNote, requireUnchanged } from './rollout-access.rules';
-import type { RolloutResult, JudgedState } from './rollout-access.rules';
-import type { StartRollout } from './start-rollout.command';
-import { requireStartable, recordStart } from './start-rollout.command';
+import { type JudgedState, requireUnchanged, rolloutAuditNote, type RolloutResult } from './rollout-access.rules';
+import { recordStart, requireStartable, type StartRollout } from './start-rollout.command';
 
 export interface StartRotation extends Pick<StartRollout, 'apps'> {
   readonly requestId: string;

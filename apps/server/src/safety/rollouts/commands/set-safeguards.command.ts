@@ -3,8 +3,7 @@ import { defineCommand } from '../../../storage/consensus/command';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { requireActor } from '../../../access/users/users.permissions';
 import { safeguards } from '../../../content/pending-changes/rollouts.table';
-import { isWeaker, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
-import type { Safeguards } from '../../../content/write-gate/safeguards.rules';
+import { isWeaker, type Safeguards, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
 import { checksOf, formatStages, stagesOf } from '../../../content/write-gate/stages.rules';
 import { requireProtectedLinks } from '../../../content/shares/link-protection.rules';
 

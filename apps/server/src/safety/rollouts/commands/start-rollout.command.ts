@@ -9,8 +9,7 @@ import { tryEach } from '../../../changes/changesets/item-errors';
 import { isDueSchedule, requirePublishable } from '../../../changes/changesets/publication.rules';
 import { reject } from '../../../common/problems/rejected';
 import { requireConfig, requireStillValid } from '../../../content/configs/config.rules';
-import { defineCommand } from '../../../storage/consensus/command';
-import type { ApplyContext } from '../../../storage/consensus/command';
+import { type ApplyContext, defineCommand } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { checkProjectRole } from '../../../access/projects/projects.permissions';
 import { anyUser } from '../../../access/users/users.permissions';
@@ -23,13 +22,11 @@ import {
 } from '../../../content/write-gate/rollout.rules';
 import { candidates, rollouts } from '../../../content/pending-changes/rollouts.table';
 import { findIgnoredReadsRejection, requiresWork, safeguardsOf } from '../../../content/write-gate/safeguards.rules';
-import { checksOf } from '../../../content/write-gate/stages.rules';
-import type { Check } from '../../../content/write-gate/stages.rules';
+import { type Check, checksOf } from '../../../content/write-gate/stages.rules';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { findConsumers } from '../../instances/consumers.rules';
 import type { AppProgress } from '../rule/progress.rules';
-import { resultOf, rolloutAuditNote } from './rollout-access.rules';
-import type { RolloutResult } from './rollout-access.rules';
+import { resultOf, rolloutAuditNote, type RolloutResult } from './rollout-access.rules';
 
 export interface StartRollout extends ApplyChangeset {
   /** The cuts of the first stage. Empty if the change is published without stages, because no instance can take part. */

@@ -1,6 +1,5 @@
 import { defineCommand } from '../../../storage/consensus/command';
-import { succeedCluster } from '../../../storage/consensus/succession/succeed-cluster.command';
-import type { ClusterSuccession } from '../../../storage/consensus/succession/succeed-cluster.command';
+import { type ClusterSuccession, succeedCluster } from '../../../storage/consensus/succession/succeed-cluster.command';
 import { haltRollout } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/pending-changes/rollouts.table';
 

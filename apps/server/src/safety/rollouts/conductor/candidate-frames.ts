@@ -15,8 +15,7 @@ import type { InstanceName, Role } from '../../judging/process.rules';
 import { countedPeriods, reportIntervalOf } from '../../judging/report-periods.rules';
 import type { WatchedKeys } from '../../../delivery/read/watch/event-frames';
 import { expectsReports } from '../evidence/recovery-window.rules';
-import { maxRank } from '../rule/cuts.rules';
-import type { RoleLookup } from '../rule/cuts.rules';
+import { maxRank, type RoleLookup } from '../rule/cuts.rules';
 import type { Progress } from '../rule/progress.rules';
 import { listParts } from './rollout-parts';
 

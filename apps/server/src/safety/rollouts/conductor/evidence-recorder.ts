@@ -1,12 +1,10 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/pending-changes/rollout.entity';
 import { rollouts } from '../../../content/pending-changes/rollouts.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
-import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
-import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { InstancesService } from '../../instances/instances.service';
 import type { Scorecard } from '../../judging/scorecard.rules';
@@ -14,14 +12,13 @@ import { storeEvidence } from '../commands/store-evidence.command';
 import {
   hasSettled,
   openRecording,
+  type Recording,
   recordRecovery,
   recordStep,
   withLastSamplesOnly,
 } from '../evidence/recording.rules';
-import type { Recording } from '../evidence/recording.rules';
 import { expectsReports, isInRecoveryWindow, maxRecoveryMs } from '../evidence/recovery-window.rules';
-import { finalize, noEvidence, serializeSummary, summarize } from '../evidence/summary.rules';
-import type { EvidenceSummary } from '../evidence/summary.rules';
+import { type EvidenceSummary, finalize, noEvidence, serializeSummary, summarize } from '../evidence/summary.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { progressOf } from '../rule/progress.rules';
 import { RolloutSurvey } from './rollout-survey';

@@ -7,8 +7,7 @@
 //   rollout-parts.ts.
 // - The records of an attempt have the role and the latest report of each process. See process-records.ts.
 // - A service has never worked if it reports a problem, and has applied no values since it started.
-import { Injectable } from '@nestjs/common';
-import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { configDeleted, copyDetached } from '../../../content/configs/config.events';
 import { isCopy } from '../../../content/configs/copies/copy.rules';
 import { rolloutChanged } from '../../../content/write-gate/rollout.events';
@@ -17,20 +16,25 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { findPastConsumerIds, qualifyApp } from '../../instances/consumers.rules';
 import type { InstanceIdentity } from '../../instances/instance';
-import { InstancesService } from '../../instances/instances.service';
-import type { AppliedReport } from '../../instances/instances.service';
-import { follows, ProcessRegistry } from '../../instances/process-registry';
-import type { Follower, KnownProcess } from '../../instances/process-registry';
+import { type AppliedReport, InstancesService } from '../../instances/instances.service';
+import { type Follower, follows, type KnownProcess, ProcessRegistry } from '../../instances/process-registry';
 import { lossMemoryMs } from '../../judging/losses.rules';
-import { holdsChange, reportsHealth, youthMs } from '../../judging/process.rules';
-import type { HealthReport, InstanceName, Load, ObservedProcess, Process } from '../../judging/process.rules';
+import {
+  type HealthReport,
+  holdsChange,
+  type InstanceName,
+  type Load,
+  type ObservedProcess,
+  type Process,
+  reportsHealth,
+  youthMs,
+} from '../../judging/process.rules';
 import type { WatchStream } from '../../../delivery/read/watch/watch-stream';
 import { Watchers } from '../../../delivery/read/watch/watchers';
 import { expectsReports, nextRecoveryChangeMs, pendingReportMs } from '../evidence/recovery-window.rules';
 import { CandidateFrames } from './candidate-frames';
 import { ProcessRecords, toProcess } from './process-records';
-import { listParts } from './rollout-parts';
-import type { RolloutPart } from './rollout-parts';
+import { listParts, type RolloutPart } from './rollout-parts';
 
 /** The streams on one node, by how they relate to some configs. */
 export interface Followers {

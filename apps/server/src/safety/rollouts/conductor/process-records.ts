@@ -8,10 +8,16 @@ import type { InstanceIdentity } from '../../instances/instance';
 import type { Follower, KnownProcess, ProcessRegistry } from '../../instances/process-registry';
 import { lossMemoryMs } from '../../judging/losses.rules';
 import { findFirstHolders } from '../../judging/pools.rules';
-import { holdsChange, processKeyOf, reportsHealth } from '../../judging/process.rules';
-import type { HealthReport, ObservedProcess, Process, Role } from '../../judging/process.rules';
-import { maxReporters } from '../rule/cuts.rules';
-import type { RoleLookup } from '../rule/cuts.rules';
+import {
+  type HealthReport,
+  holdsChange,
+  type ObservedProcess,
+  type Process,
+  processKeyOf,
+  reportsHealth,
+  type Role,
+} from '../../judging/process.rules';
+import { maxReporters, type RoleLookup } from '../rule/cuts.rules';
 import { startupMs } from '../../instances/process-kinds.rules';
 import type { RolloutPart } from './rollout-parts';
 

@@ -1,13 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { reject } from '../../../common/problems/rejected';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
-import { evaluate, expandQuery, unknownResult } from '../rule/check-results.rules';
-import type { CheckResult, Evaluation } from '../rule/check-results.rules';
+import { type CheckResult, evaluate, type Evaluation, expandQuery, unknownResult } from '../rule/check-results.rules';
 import type { Rollout } from '../../../content/pending-changes/rollout.entity';
-import { checksOf } from '../../../content/write-gate/stages.rules';
-import type { Check } from '../../../content/write-gate/stages.rules';
+import { type Check, checksOf } from '../../../content/write-gate/stages.rules';
 import { appsOf } from '../rule/progress.rules';
 
 export interface CheckHistory {

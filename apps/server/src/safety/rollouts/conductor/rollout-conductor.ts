@@ -1,5 +1,4 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { JsonText } from '@config-guardian/values';
 import { describePermanentFailure } from '../../../changes/change-requests/publishing/change-request-scheduler';
@@ -14,16 +13,13 @@ import { changeRequests } from '../../../content/pending-changes/change-request.
 import type { CandidateEntity, RolloutEntity } from '../../../content/pending-changes/rollout.entity';
 import { candidates, rollouts } from '../../../content/pending-changes/rollouts.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
-import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
-import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import { toPlainText } from '../../instances/reason.rules';
-import { finishRollout, haltOnEvidence, updateRollout } from '../commands/conduct-rollout.command';
-import type { UpdateRollout } from '../commands/conduct-rollout.command';
+import { finishRollout, haltOnEvidence, updateRollout, type UpdateRollout } from '../commands/conduct-rollout.command';
 import { finishRepeatedRotation, finishRotation } from '../commands/roll-out-rotation.command';
 import type { PendingChangeset } from '../commands/start-rollout.command';
 import { hasLostLinks } from '../rule/consumers.rules';
-import { appsOf, isLastStage, progressOf, stageOf } from '../rule/progress.rules';
-import type { AppProgress } from '../rule/progress.rules';
+import { type AppProgress, appsOf, isLastStage, progressOf, stageOf } from '../rule/progress.rules';
 import { cutStage } from '../rule/stage-picks.rules';
 import { judge } from '../rule/verdict.rules';
 import { EvidenceRecorder } from './evidence-recorder';

@@ -4,8 +4,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { wholeApp } from '../../judging/groups.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import type { Evidence } from '../rule/evidence.rules';
-import { openLedger, stepLedger } from '../rule/ledger.rules';
-import type { Ledger } from '../rule/ledger.rules';
+import { type Ledger, openLedger, stepLedger } from '../rule/ledger.rules';
 import { progressOf } from '../rule/progress.rules';
 
 /**

@@ -7,15 +7,12 @@ import { keysOf } from '../../../content/write-gate/rollout.rules';
 import type { RolloutEntity } from '../../../content/pending-changes/rollout.entity';
 import { rollouts } from '../../../content/pending-changes/rollouts.table';
 import type { StateView } from '../../../storage/consensus/state/state';
-import { qualifyApp } from '../../instances/consumers.rules';
-import type { Consumer } from '../../instances/consumers.rules';
+import { type Consumer, qualifyApp } from '../../instances/consumers.rules';
 import type { InstanceName } from '../../judging/process.rules';
 import { recoveryRolesOf } from '../evidence/recovery-window.rules';
 import { consumersOf, hasAllLinks } from '../rule/consumers.rules';
-import { rolesOf, selectionOf } from '../rule/cuts.rules';
-import type { RoleLookup } from '../rule/cuts.rules';
-import { progressOf } from '../rule/progress.rules';
-import type { Progress } from '../rule/progress.rules';
+import { type RoleLookup, rolesOf, selectionOf } from '../rule/cuts.rules';
+import { type Progress, progressOf } from '../rule/progress.rules';
 
 /** A rollout as it applies to the instances of one project: its own project, or a consumer. */
 export interface RolloutPart extends Pick<ParsedRollout, 'progress' | 'selection'> {

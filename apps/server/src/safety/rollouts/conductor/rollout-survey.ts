@@ -12,8 +12,7 @@
 //
 // A rollout of a shared config also covers the consumers. `qualifyName` and `qualifyApp` prefix their apps with the
 // project's name, as in `checkout:web`. An attempt is one run of a rollout.
-import { Injectable } from '@nestjs/common';
-import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { projects } from '../../../access/projects/projects.table';
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
@@ -22,21 +21,25 @@ import { keysOf } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/pending-changes/rollout.entity';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
-import { locateApp, qualifyApp } from '../../instances/consumers.rules';
+import { type Consumer, locateApp, qualifyApp } from '../../instances/consumers.rules';
 import { shiftLoad } from '../../instances/loads.rules';
-import type { Consumer } from '../../instances/consumers.rules';
 import { instanceKeyOf } from '../../instances/instance';
 import { warmUpMs } from '../../instances/instance-registry';
 import { InstancesService } from '../../instances/instances.service';
 import { joinAgents } from '../../judging/agents.rules';
 import { splitByEnd } from '../../judging/pools.rules';
-import { mergeObserved, mergeProcess, processKeyOf } from '../../judging/process.rules';
-import type { InstanceName, ObservedProcess, Process } from '../../judging/process.rules';
+import {
+  type InstanceName,
+  mergeObserved,
+  mergeProcess,
+  type ObservedProcess,
+  type Process,
+  processKeyOf,
+} from '../../judging/process.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { AppWorks } from '../../turns/api/app-works';
 import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
-import { findWarnings } from '../evidence/warnings.rules';
-import type { RolloutWarning } from '../evidence/warnings.rules';
+import { findWarnings, type RolloutWarning } from '../evidence/warnings.rules';
 import { consumersOf } from '../rule/consumers.rules';
 import { hasRecentlyRecovered } from '../rule/ended-failures.rules';
 import type { Evidence, StageTurns } from '../rule/evidence.rules';
@@ -44,10 +47,8 @@ import { appsOf } from '../rule/progress.rules';
 import type { Audience } from '../rule/stage-picks.rules';
 import { withServiceValues } from '../rule/service-values.rules';
 import { toStageTurns } from '../rule/turns.rules';
-import { HolderTracker } from './holder-tracker';
-import type { Followers } from './holder-tracker';
-import { RolloutChecks } from './rollout-checks';
-import type { CheckHistory } from './rollout-checks';
+import { type Followers, HolderTracker } from './holder-tracker';
+import { type CheckHistory, RolloutChecks } from './rollout-checks';
 import { RolloutLedgers } from './rollout-ledgers';
 import { qualifyName } from './rollout-parts';
 import { UnreachableNodes } from './unreachable-nodes';

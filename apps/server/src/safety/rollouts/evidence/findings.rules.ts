@@ -7,8 +7,7 @@
 import type { Count } from '../../instances/counters.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
 import type { Episode } from '../../judging/scorecard.rules';
-import { isFailureSignal, kindOf, signalRules } from '../../judging/signals.rules';
-import type { SignalBaseline, Work } from '../../judging/signals.rules';
+import { isFailureSignal, kindOf, type SignalBaseline, signalRules, type Work } from '../../judging/signals.rules';
 import type { SignalAtFailure } from '../../judging/streak.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
 

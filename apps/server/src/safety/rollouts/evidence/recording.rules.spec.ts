@@ -4,13 +4,11 @@ import type { Load, ObservedProcess, Role } from '../../judging/process.rules';
 import { openLedger, stepLedger } from '../rule/ledger.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
 import { assessApps } from './assessment.rules';
-import { openRecording, recordRecovery, recordStep, withLastSamplesOnly } from './recording.rules';
-import type { Recording } from './recording.rules';
+import { openRecording, type Recording, recordRecovery, recordStep, withLastSamplesOnly } from './recording.rules';
 import { isInRecoveryWindow } from './recovery-window.rules';
 import { describeRecovery } from './recovery.rules';
 import { countSpared } from './spared.rules';
-import { finalize, serializeSummary, summarize } from './summary.rules';
-import type { EvidenceSummary } from './summary.rules';
+import { type EvidenceSummary, finalize, serializeSummary, summarize } from './summary.rules';
 import { findWarnings } from './warnings.rules';
 
 const web: AppProgress = {

@@ -14,12 +14,9 @@ import type { Progress } from '../rule/progress.rules';
 import { toRows } from './rows.rules';
 import type { Row } from './findings.rules';
 import { formerHolderTest } from './recovery-window.rules';
-import { newWatch, watchRecovery } from './recovery.rules';
-import type { RecoveryWatch } from './recovery.rules';
-import { addIfDue, endAt } from './series.rules';
-import type { Sample } from './series.rules';
-import { countWork, openTally } from './tally.rules';
-import type { Tally } from './tally.rules';
+import { newWatch, type RecoveryWatch, watchRecovery } from './recovery.rules';
+import { addIfDue, endAt, type Sample } from './series.rules';
+import { countWork, openTally, type Tally } from './tally.rules';
 
 export interface RecordedRow extends Row<Work> {
   /** Snapshots of the running totals, oldest first. The plot shows the differences between them. */

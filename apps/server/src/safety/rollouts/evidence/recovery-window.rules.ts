@@ -6,8 +6,7 @@ import { isActive } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/pending-changes/rollout.entity';
 import type { InstanceName } from '../../judging/process.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
-import { appsOf } from '../rule/progress.rules';
-import type { Progress } from '../rule/progress.rules';
+import { appsOf, type Progress } from '../rule/progress.rules';
 
 export const recoveryMs = 120_000;
 /** Instances that restart in turns return to the published values one after another, which takes longer. */

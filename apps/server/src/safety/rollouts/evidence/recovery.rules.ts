@@ -6,26 +6,20 @@
 // signal is one measure of work, such as responses. Times are in milliseconds since the epoch.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
-import { noCount, noCounters, subtract } from '../../instances/counters.rules';
-import type { Counters } from '../../instances/counters.rules';
+import { type Counters, noCount, noCounters, subtract } from '../../instances/counters.rules';
 import { instanceKeyOf } from '../../instances/instance';
 import { hasMostlyFailed } from '../../judging/failures.rules';
-import { isPending, isSilent, nameOf, reportOf } from '../../judging/process.rules';
-import type { ObservedProcess } from '../../judging/process.rules';
+import { isPending, isSilent, nameOf, type ObservedProcess, reportOf } from '../../judging/process.rules';
 import { reportIntervalOf } from '../../judging/report-periods.rules';
-import { isResponsesOrOutcomes } from '../../judging/signals.rules';
-import type { Work } from '../../judging/signals.rules';
-import { extendStreak, newStreak } from '../../judging/streak.rules';
-import type { Streak } from '../../judging/streak.rules';
+import { isResponsesOrOutcomes, type Work } from '../../judging/signals.rules';
+import { extendStreak, newStreak, type Streak } from '../../judging/streak.rules';
 import { scaleToStage } from '../../judging/trial.rules';
 import { addCounters } from '../../judging/work.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
-import { isHarmed, toSignalAtFailure } from './findings.rules';
-import type { Row } from './findings.rules';
+import { isHarmed, type Row, toSignalAtFailure } from './findings.rules';
 import { pendingReportMs } from './recovery-window.rules';
-import { totalOfProcess } from './tally.rules';
-import type { Tally } from './tally.rules';
+import { type Tally, totalOfProcess } from './tally.rules';
 
 export const recoveryStates = ['watching', 'recovered', 'failing', 'unknown'] as const;
 

@@ -3,10 +3,8 @@
 import type { Count } from '../../instances/counters.rules';
 import type { Row } from './findings.rules';
 import type { Recording } from './recording.rules';
-import { endRecovery } from './recovery.rules';
-import type { Recovery } from './recovery.rules';
-import { toPoints } from './series.rules';
-import type { Point } from './series.rules';
+import { endRecovery, type Recovery } from './recovery.rules';
+import { type Point, toPoints } from './series.rules';
 
 /** The counts of one signal in one app: `with` the change, `without` it, and `before` the rollout. */
 export interface SummaryRow extends Row {

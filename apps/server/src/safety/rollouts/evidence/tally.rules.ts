@@ -4,11 +4,17 @@
 //
 // These totals (the tally) are plain JSON, so that the leader can copy them to the nodes that may succeed it. They are
 // only for display: the rule that halts a rollout keeps its own counts, in ../rule/ledger.rules.ts.
-import { noCounters, subtract } from '../../instances/counters.rules';
-import type { Counters } from '../../instances/counters.rules';
+import { type Counters, noCounters, subtract } from '../../instances/counters.rules';
 import { scoreSamples } from '../../judging/debt.rules';
-import { hasDropped, hasReadChange, heardAtOf, isPending, processKeyOf, reportOf } from '../../judging/process.rules';
-import type { ObservedProcess } from '../../judging/process.rules';
+import {
+  hasDropped,
+  hasReadChange,
+  heardAtOf,
+  isPending,
+  type ObservedProcess,
+  processKeyOf,
+  reportOf,
+} from '../../judging/process.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { addCounters } from '../../judging/work.rules';
 import { wasPresentAtStart } from '../rule/app-baseline.rules';

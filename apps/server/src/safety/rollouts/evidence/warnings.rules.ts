@@ -2,8 +2,7 @@
 // those that concern the connected processes.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
-import { instancesOf } from '../../judging/process.rules';
-import type { Process } from '../../judging/process.rules';
+import { instancesOf, type Process } from '../../judging/process.rules';
 import { describeUnusableMetrics, waysToCount } from '../rule/coverage.rules';
 
 /**

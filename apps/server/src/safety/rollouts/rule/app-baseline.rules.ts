@@ -7,8 +7,7 @@
 // Afterwards, only good work without the change can lower it: see ended-failures.rules.ts.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { toSignalBaseline } from '../../judging/baseline.rules';
-import { reportOf, silentAfterMs } from '../../judging/process.rules';
-import type { ObservedProcess } from '../../judging/process.rules';
+import { type ObservedProcess, reportOf, silentAfterMs } from '../../judging/process.rules';
 import { reportIntervalOf } from '../../judging/report-periods.rules';
 import type { AppBaseline } from '../../judging/trial.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';

@@ -9,8 +9,7 @@
 import { findCopy } from '../../../content/configs/copies/copy.rules';
 import type { Rollout } from '../../../content/pending-changes/rollout.entity';
 import type { StateView } from '../../../storage/consensus/state/state';
-import { findConsumerOf } from '../../instances/consumers.rules';
-import type { Consumer } from '../../instances/consumers.rules';
+import { type Consumer, findConsumerOf } from '../../instances/consumers.rules';
 import { appsOf } from './progress.rules';
 
 export const consumersOf = ({ consumers }: Pick<Rollout, 'consumers'>): readonly Consumer[] =>

@@ -9,8 +9,7 @@
 import { listNames } from '../../../common/problems/list-names';
 import { hasBaseline, minSampleSize, wasFailingBefore } from '../../judging/baseline.rules';
 import { wholeApp } from '../../judging/groups.rules';
-import { isJvm, reportOf } from '../../judging/process.rules';
-import type { ObservedProcess } from '../../judging/process.rules';
+import { isJvm, type ObservedProcess, reportOf } from '../../judging/process.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import type { AppBaseline } from '../../judging/trial.rules';

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import { holdsChange } from '../../judging/process.rules';
-import type { Process } from '../../judging/process.rules';
+import { holdsChange, type Process } from '../../judging/process.rules';
 import { maxRank, rolesOf } from './cuts.rules';
 import type { AppProgress } from './progress.rules';
 import { cutStage } from './stage-picks.rules';

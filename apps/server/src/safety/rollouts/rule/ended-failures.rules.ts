@@ -2,8 +2,7 @@
 // the baseline if it happened in the ten minutes before the rollout, and in the holders' debt if they went through it
 // while they waited for a restart. The proof is a streak of good work without the change, or a recovery that change
 // health has confirmed, which also works for a stage without controls.
-import { addCounts, noCount } from '../../instances/counters.rules';
-import type { Count, Counters } from '../../instances/counters.rules';
+import { addCounts, type Count, type Counters, noCount } from '../../instances/counters.rules';
 import {
   earlierShareOf,
   healthyShare,

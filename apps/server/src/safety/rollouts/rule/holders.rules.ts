@@ -8,10 +8,15 @@
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { groupBy } from '../../../common/group-by';
 import { noGroup } from '../../judging/groups.rules';
-import { replacementMs } from '../../judging/losses.rules';
-import type { Loss } from '../../judging/losses.rules';
-import { hasEndedCleanly, instancesOf, isLive, reportOf, silentAfterMs } from '../../judging/process.rules';
-import type { ObservedProcess } from '../../judging/process.rules';
+import { type Loss, replacementMs } from '../../judging/losses.rules';
+import {
+  hasEndedCleanly,
+  instancesOf,
+  isLive,
+  type ObservedProcess,
+  reportOf,
+  silentAfterMs,
+} from '../../judging/process.rules';
 import { rankOf, reporterLimitOf } from './cuts.rules';
 import type { Evidence, RolloutAppView } from './evidence.rules';
 import type { AppProgress, PickedInstance } from './progress.rules';

@@ -12,28 +12,31 @@
 // ../../judging/process.rules.ts defines the states of a process, such as live. Times are in milliseconds since the
 // epoch.
 import { groupBy } from '../../../common/group-by';
-import { addCounts, noCount, noCounters, subtract } from '../../instances/counters.rules';
-import type { Count, Counters } from '../../instances/counters.rules';
+import { addCounts, type Count, type Counters, noCount, noCounters, subtract } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import type { Sample } from '../../judging/debt.rules';
 import { isOutage } from '../../judging/failures.rules';
 import { wholeApp } from '../../judging/groups.rules';
-import { hasDropped, hasReadChange, isLive, isPending, processKeyOf, reportOf } from '../../judging/process.rules';
-import type { HealthReport, ObservedProcess } from '../../judging/process.rules';
+import {
+  hasDropped,
+  hasReadChange,
+  type HealthReport,
+  isLive,
+  isPending,
+  type ObservedProcess,
+  processKeyOf,
+  reportOf,
+} from '../../judging/process.rules';
 import { reportIntervalOf } from '../../judging/report-periods.rules';
-import { inheritScorecard } from '../../judging/scorecard.rules';
-import type { Scorecard } from '../../judging/scorecard.rules';
+import { inheritScorecard, type Scorecard } from '../../judging/scorecard.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
-import { extendGoodStreak, withoutEndedDebts } from './ended-failures.rules';
-import type { WorkWithoutChange } from './ended-failures.rules';
+import { extendGoodStreak, withoutEndedDebts, type WorkWithoutChange } from './ended-failures.rules';
 import type { Evidence } from './evidence.rules';
-import { addStageCounts, inheritStageCounts } from './outages.rules';
-import type { StageCounts } from './outages.rules';
+import { addStageCounts, inheritStageCounts, type StageCounts } from './outages.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { runsOldValues, spansLoad } from './service-values.rules';
-import { isWarmingUp, updateFirstWorkTimes } from './warm-up.rules';
-import type { FirstWorkTimes, ReportedWork } from './warm-up.rules';
+import { type FirstWorkTimes, isWarmingUp, type ReportedWork, updateFirstWorkTimes } from './warm-up.rules';
 
 export interface StageScorecard extends Scorecard, WorkWithoutChange {
   /** The successful requests and jobs of the whole app with the change in this stage. Equal in all its scorecards. */

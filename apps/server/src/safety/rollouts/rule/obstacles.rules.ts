@@ -22,21 +22,19 @@ import {
   isLive,
   isPending,
   nameOf,
+  type ObservedProcess,
   reportOf,
   wasHealthyFor,
 } from '../../judging/process.rules';
-import type { ObservedProcess } from '../../judging/process.rules';
 import { reportIntervalOf } from '../../judging/report-periods.rules';
-import { scaleToStage } from '../../judging/trial.rules';
-import type { Finding } from '../../judging/trial.rules';
+import { type Finding, scaleToStage } from '../../judging/trial.rules';
 import { requiredResults } from './check-results.rules';
 import { minWorkCount } from './coverage.rules';
 import { waitsForLastStage } from './cuts.rules';
 import type { Evidence, RolloutAppView } from './evidence.rules';
 import type { StageScorecard } from './ledger.rules';
 import { findOutage } from './outages.rules';
-import { isWorkRequired } from './progress.rules';
-import type { AppProgress, Progress } from './progress.rules';
+import { type AppProgress, isWorkRequired, type Progress } from './progress.rules';
 import { canVouch, describeRestartingHolders, findReaders } from './restarts.rules';
 import { firstReadMs } from './successors.rules';
 import { describeOpenTurns } from './turns.rules';

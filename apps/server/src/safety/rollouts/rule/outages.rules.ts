@@ -1,8 +1,7 @@
 // Holds a stage while nearly all requests or jobs of the holders (the processes that have the change) fail. The debts of
 // ../../judging/scorecard.rules.ts cannot do that: they excuse what failed before the change, and skip ignored signals.
 // An outage that they do not blame on the change halts nothing, but it never lets a stage pass either.
-import { addCounts, noCount } from '../../instances/counters.rules';
-import type { Count } from '../../instances/counters.rules';
+import { addCounts, type Count, noCount } from '../../instances/counters.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
 import type { Sample } from '../../judging/debt.rules';
 import { failsWithoutChange, isOutage, minOutageCount } from '../../judging/failures.rules';

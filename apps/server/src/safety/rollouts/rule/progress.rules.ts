@@ -5,8 +5,14 @@
 // means listed by name, or if its rank (a hash of its name) is at most a threshold called the cut. See cuts.rules.ts.
 // A signal is one measure of the instances' work, such as failed responses. A group is the instances that share a
 // label, such as a zone. ../../judging/trial.rules.ts has the inherited fields, which change health uses too.
-import { checksOf, ignoredSignalsOf, stagesOf } from '../../../content/write-gate/stages.rules';
-import type { Check, IgnorableSignal, Stage } from '../../../content/write-gate/stages.rules';
+import {
+  type Check,
+  checksOf,
+  type IgnorableSignal,
+  ignoredSignalsOf,
+  type Stage,
+  stagesOf,
+} from '../../../content/write-gate/stages.rules';
 import type { Rollout } from '../../../content/pending-changes/rollout.entity';
 import type { AppFacts, BySignal, Trial } from '../../judging/trial.rules';
 

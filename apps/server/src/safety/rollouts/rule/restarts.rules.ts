@@ -18,10 +18,10 @@ import {
   isHealthy,
   isLive,
   isPending,
+  type ObservedProcess,
   reportOf,
   wasHealthyFor,
 } from '../../judging/process.rules';
-import type { ObservedProcess } from '../../judging/process.rules';
 import type { RolloutAppView } from './evidence.rules';
 
 /** Returns whether the process has served a request or run a job. */

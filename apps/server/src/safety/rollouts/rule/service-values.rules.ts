@@ -3,8 +3,14 @@
 // ../../judging/agents.rules.ts gives each process the loads of its instance. Times are on the leader's clock.
 import { instanceKeyOf } from '../../instances/instance';
 import { loadAt } from '../../judging/agents.rules';
-import { hasUnreadKeys, heardAtOf, reportOf } from '../../judging/process.rules';
-import type { Load, ObservedProcess, Process } from '../../judging/process.rules';
+import {
+  hasUnreadKeys,
+  heardAtOf,
+  type Load,
+  type ObservedProcess,
+  type Process,
+  reportOf,
+} from '../../judging/process.rules';
 
 /**
  * Sets `serviceValues` on each holder whose load lacks the change at the time of its report. Takes the result of

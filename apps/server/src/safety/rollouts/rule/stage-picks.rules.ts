@@ -8,12 +8,10 @@
 // Times are on the cluster's clock, `consensus.now`.
 import { groupBy } from '../../../common/group-by';
 import { interleave } from '../../../common/interleave';
-import { findConsumerOf } from '../../instances/consumers.rules';
-import type { Consumer } from '../../instances/consumers.rules';
+import { type Consumer, findConsumerOf } from '../../instances/consumers.rules';
 import { summarizeEarlierEnds } from '../../judging/earlier-ends.rules';
 import { groupsOf } from '../../judging/groups.rules';
-import { youthMs } from '../../judging/process.rules';
-import type { InstanceName, Process } from '../../judging/process.rules';
+import { type InstanceName, type Process, youthMs } from '../../judging/process.rules';
 import {
   belowAllRanks,
   holderCountAt,

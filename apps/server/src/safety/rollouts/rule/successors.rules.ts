@@ -20,9 +20,9 @@ import {
   instancesOf,
   isLive,
   isPending,
+  type ObservedProcess,
   silentAfterMs,
 } from '../../judging/process.rules';
-import type { ObservedProcess } from '../../judging/process.rules';
 import { scaleToStage } from '../../judging/trial.rules';
 import { holderCountAt, reporterLimitOf, waitsForLastStage } from './cuts.rules';
 import type { RolloutAppView } from './evidence.rules';

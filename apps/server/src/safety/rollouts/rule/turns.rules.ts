@@ -10,8 +10,7 @@
 import { listNames } from '../../../common/problems/list-names';
 import { instancesOf, isCurrentHolder, isPending, nameOf } from '../../judging/process.rules';
 import { describeCause } from '../../turns/rule/progress.rules';
-import { hasReportedFailure } from '../../turns/rule/turn.rules';
-import type { AppTurns, Change, Turn } from '../../turns/rule/turn.rules';
+import { type AppTurns, type Change, hasReportedFailure, type Turn } from '../../turns/rule/turn.rules';
 import type { RolloutAppView, StageTurns } from './evidence.rules';
 
 /**

@@ -6,13 +6,11 @@
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import type { Rollout } from '../../../content/pending-changes/rollout.entity';
-import { findConsumerOf } from '../../instances/consumers.rules';
-import type { Consumer } from '../../instances/consumers.rules';
+import { type Consumer, findConsumerOf } from '../../instances/consumers.rules';
 import { goodbyeAdvice } from '../../judging/losses.rules';
 import { instancesOf, nameOf } from '../../judging/process.rules';
 import { describeUnusableMetrics, minWorkCount } from './coverage.rules';
-import { isWorkRequired } from './progress.rules';
-import type { AppProgress, ExpectedSignal } from './progress.rules';
+import { type AppProgress, type ExpectedSignal, isWorkRequired } from './progress.rules';
 
 const appCodes = [
   'lost',

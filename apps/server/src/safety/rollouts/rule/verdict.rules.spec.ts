@@ -1,8 +1,7 @@
 // The fleet simulator (test/sim/fleet) tests the thresholds. These are the cases and messages that it does not show.
 import { joinAgents } from '../../judging/agents.rules';
 import { splitByEnd } from '../../judging/pools.rules';
-import { mergeObserved } from '../../judging/process.rules';
-import type { HealthReport, ObservedProcess, Role } from '../../judging/process.rules';
+import { type HealthReport, mergeObserved, type ObservedProcess, type Role } from '../../judging/process.rules';
 import type { CheckResult } from './check-results.rules';
 import { newApp, rolesOf } from './cuts.rules';
 import type { Evidence, StageTurns } from './evidence.rules';

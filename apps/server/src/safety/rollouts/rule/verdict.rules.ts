@@ -20,20 +20,20 @@ import { groupBy } from '../../../common/group-by';
 import { judgeExits } from '../../judging/exits.rules';
 import { isSuspicious } from '../../judging/failures.rules';
 import { judgeLosses } from '../../judging/loss-comparison.rules';
-import { findLosses } from '../../judging/losses.rules';
-import type { Loss } from '../../judging/losses.rules';
+import { findLosses, type Loss } from '../../judging/losses.rules';
 import { findOutlier } from '../../judging/outlier.rules';
 import { joinWorkers } from '../../judging/pools.rules';
 import {
   hasDropped,
   hasReadChange,
+  type InstanceName,
   instancesOf,
   isCurrentHolder,
   isHealthy,
   isLive,
   nameOf,
+  type ObservedProcess,
 } from '../../judging/process.rules';
-import type { InstanceName, ObservedProcess } from '../../judging/process.rules';
 import type { SuspiciousScorecard } from '../../judging/scorecard.rules';
 import type { AppBaseline } from '../../judging/trial.rules';
 import { takeBaselineIfMissing } from './app-baseline.rules';
@@ -46,8 +46,7 @@ import { judgeFailedWork, summarizeFailures } from './failed-work.rules';
 import { listHiddenOutcomes } from './hidden-outcomes.rules';
 import { limitControls, updatePicked, withCleanExits, withMissingHolders } from './holders.rules';
 import type { StageScorecard } from './ledger.rules';
-import { findObstacle, joinSentences, lacksReader } from './obstacles.rules';
-import type { JudgedApp, Obstacle } from './obstacles.rules';
+import { findObstacle, joinSentences, type JudgedApp, lacksReader, type Obstacle } from './obstacles.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { findPendingHolders, findRestartingHolders } from './restarts.rules';
 import { nextWaitingApp, pickSuccessors } from './successors.rules';

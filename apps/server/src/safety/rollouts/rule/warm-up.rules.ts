@@ -7,8 +7,7 @@
 // Times are epoch milliseconds on the leader's clock.
 import type { Counters } from '../../instances/counters.rules';
 import { doesWork } from '../../instances/process-kinds.rules';
-import { processKeyOf } from '../../judging/process.rules';
-import type { HealthReport, ObservedProcess } from '../../judging/process.rules';
+import { type HealthReport, type ObservedProcess, processKeyOf } from '../../judging/process.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 
 /** For each process or pool that has worked, the time of the first report with work. */

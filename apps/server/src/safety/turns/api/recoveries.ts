@@ -8,8 +8,7 @@ import { configs } from '../../../content/configs/tables/configs.table';
 import { activeRolloutOf, keysOf } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/pending-changes/rollouts.table';
 import type { ChangeOrigin } from '../rule/grant.rules';
-import { isPublished } from '../rule/turn.rules';
-import type { Change } from '../rule/turn.rules';
+import { type Change, isPublished } from '../rule/turn.rules';
 
 type ChangeKind = ChangeOrigin['kind'];
 

@@ -1,7 +1,5 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
-import { createWarning } from '@config-guardian/values';
-import type { Warning } from '@config-guardian/values';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { createWarning, type Warning } from '@config-guardian/values';
 import type { CheckedWrite } from '../../../content/write-gate/warning-source';
 import { WriteWarnings } from '../../../content/write-gate/write-warnings';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
@@ -9,8 +7,7 @@ import { findConsumers, qualifyApp } from '../../instances/consumers.rules';
 import { loadProjectTurns } from '../log/stored-turns.rules';
 import { withoutEndedOutage } from '../rule/gate.rules';
 import { describeCause } from '../rule/progress.rules';
-import { isPublished } from '../rule/turn.rules';
-import type { AppTurns, Change } from '../rule/turn.rules';
+import { type AppTurns, type Change, isPublished } from '../rule/turn.rules';
 import { AppWorks } from './app-works';
 
 interface StoppedApp {

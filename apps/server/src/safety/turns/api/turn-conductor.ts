@@ -1,17 +1,20 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
-import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
-import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
+import { type LeaderTask, LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import { recordTurns } from '../log/record-turns.command';
-import { currentValuesOf, isStored, loadProjectTurns, loadTurns, toPayload } from '../log/stored-turns.rules';
-import type { AppName } from '../log/stored-turns.rules';
+import {
+  type AppName,
+  currentValuesOf,
+  isStored,
+  loadProjectTurns,
+  loadTurns,
+  toPayload,
+} from '../log/stored-turns.rules';
 import { restartRounds } from '../log/turns.table';
 import { announceBlock, announceStops, findUnannouncedOutage } from '../rule/announcement.rules';
 import type { Survey } from '../rule/availability.rules';
-import { withoutEndedOutage } from '../rule/gate.rules';
-import type { AppWork } from '../rule/gate.rules';
+import { type AppWork, withoutEndedOutage } from '../rule/gate.rules';
 import { HolderWatch } from '../rule/holder-watch';
 import { describeRestarts, isBlocked } from '../rule/progress.rules';
 import type { AppTurns } from '../rule/turn.rules';

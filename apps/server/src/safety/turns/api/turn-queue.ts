@@ -1,14 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
 import type { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { maxTurnsPerProject, recordTurns } from '../log/record-turns.command';
-import { currentValuesOf, loadTurns, toPayload } from '../log/stored-turns.rules';
-import type { AppName } from '../log/stored-turns.rules';
+import { type AppName, currentValuesOf, loadTurns, toPayload } from '../log/stored-turns.rules';
 import { restartTurns } from '../log/turns.table';
 import type { Survey } from '../rule/availability.rules';
-import { findTroubledInstances } from '../rule/gate.rules';
-import type { AppWork } from '../rule/gate.rules';
-import { decide } from '../rule/grant.rules';
-import type { Ask, Conditions, Decision } from '../rule/grant.rules';
+import { type AppWork, findTroubledInstances } from '../rule/gate.rules';
+import { type Ask, type Conditions, decide, type Decision } from '../rule/grant.rules';
 import type { AppTurns, CurrentValues } from '../rule/turn.rules';
 
 /** An instance that waits for a turn on this node. */

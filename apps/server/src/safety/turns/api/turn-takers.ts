@@ -1,5 +1,4 @@
-import { Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { groupBy } from '../../../common/group-by';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { AppRestartsDto, ExpectedRestartDto } from '../../instances/app-restarts.dto';

@@ -9,8 +9,7 @@ import {
   isCandidateList,
   maxCandidates,
 } from '../../instances/service-report.dto';
-import { restartFailureKinds } from '../rule/turn.rules';
-import type { RestartFailure } from '../rule/turn.rules';
+import { type RestartFailure, restartFailureKinds } from '../rule/turn.rules';
 
 const maxKeys = 200;
 const maxUnavailablePattern = /^(?:[1-9][0-9]{0,5}|(?:[1-9][0-9]?|100)%)$/;

@@ -2,8 +2,7 @@
 import type { StateView } from '../../../storage/consensus/state/state';
 import { configs, configTombstones } from '../../../content/configs/tables/configs.table';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
-import { noTurns, withoutReleased } from '../rule/turn.rules';
-import type { AppTurns, CurrentValues, Round, Turn } from '../rule/turn.rules';
+import { type AppTurns, type CurrentValues, noTurns, type Round, type Turn, withoutReleased } from '../rule/turn.rules';
 import type { RecordTurns } from './record-turns.command';
 import { restartRounds, restartTurns } from './turns.table';
 

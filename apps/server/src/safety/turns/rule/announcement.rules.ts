@@ -1,7 +1,6 @@
 // Decides when webhooks announce that the restarts of an app have stopped, or are blocked by unavailable instances.
 // turn.rules.ts defines the terms. Times are epoch milliseconds on the leader's clock (`consensus.now`).
-import { replaceTurn } from './turn.rules';
-import type { AppTurns, Outage } from './turn.rules';
+import { type AppTurns, type Outage, replaceTurn } from './turn.rules';
 
 export interface Announcement {
   readonly app: AppTurns;

@@ -1,6 +1,5 @@
 import { App, listed } from '../../../../../../test/support/safety/app-in-turns';
-import { findFirstInstances } from './gate.rules';
-import type { Trouble } from './gate.rules';
+import { findFirstInstances, type Trouble } from './gate.rules';
 
 let app: App;
 beforeEach(() => {

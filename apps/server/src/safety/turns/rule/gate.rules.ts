@@ -3,8 +3,16 @@
 // judges those requests, and describes them as `AppWork`.
 //
 // turn.rules.ts defines turns, rounds and candidates. Times are in milliseconds since the epoch.
-import { hasStartedWith, isPublished, isSameChange } from './turn.rules';
-import type { AppTurns, Change, Outage, Round, Trial } from './turn.rules';
+import {
+  type AppTurns,
+  type Change,
+  hasStartedWith,
+  isPublished,
+  isSameChange,
+  type Outage,
+  type Round,
+  type Trial,
+} from './turn.rules';
 
 /** Failing work. It is `suspected` until the evidence is enough for `worse`, and `recovering` once it is good again. */
 export interface Trouble {

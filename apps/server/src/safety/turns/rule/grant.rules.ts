@@ -4,11 +4,21 @@
 //
 // Here, a holder is the instance that has a turn, and a client is one of its processes. A turn is stopped if its
 // restart has failed. A round is the restarts for one change. turn.rules.ts defines these terms and the types.
-import { findUnavailable, namesOf } from './availability.rules';
-import type { Survey, Unavailable } from './availability.rules';
-import { findHold, isAfterCause, isFailing, recordOutage, withoutEndedOutage } from './gate.rules';
-import type { AppWork, GateAsk } from './gate.rules';
+import { findUnavailable, namesOf, type Survey, type Unavailable } from './availability.rules';
 import {
+  type AppWork,
+  findHold,
+  type GateAsk,
+  isAfterCause,
+  isFailing,
+  recordOutage,
+  withoutEndedOutage,
+} from './gate.rules';
+import {
+  type AppTurns,
+  type Change,
+  type Client,
+  type CurrentValues,
   hasReportedFailure,
   hasStartedWith,
   haveSameChanges,
@@ -18,9 +28,11 @@ import {
   isSameClient,
   latestChangesOf,
   replaceTurn,
+  type Round,
+  type Turn,
+  type Values,
   withoutTurn,
 } from './turn.rules';
-import type { AppTurns, Change, Client, CurrentValues, Round, Turn, Values } from './turn.rules';
 
 export interface AskedChanges extends Pick<GateAsk, 'changes' | 'hasForeignChanges'> {
   /** Set if the instance has yet to receive the latest value of one of these configs, such as an undo. */

@@ -4,17 +4,20 @@
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { groupBy } from '../../../common/group-by';
 import type { ListedInstance } from '../../instances/connections.rules';
-import { hasReturned, maxAbsenceMs } from './availability.rules';
-import type { Survey } from './availability.rules';
+import { hasReturned, maxAbsenceMs, type Survey } from './availability.rules';
 import {
+  type AppTurns,
+  type Change,
+  type CurrentValues,
   hasReportedFailure,
   isPublished,
   latestChangesOf,
   replaceTurn,
+  type Round,
+  type Turn,
   withoutLostHolder,
   withoutTurn,
 } from './turn.rules';
-import type { AppTurns, Change, CurrentValues, Round, Turn } from './turn.rules';
 
 /**
  * - absent: no process of the holder's instance is connected.

@@ -7,11 +7,20 @@ import { listNames } from '../../../common/problems/list-names';
 import type { AppRestartsDto, RestartBlockerDto } from '../../instances/app-restarts.dto';
 import type { ListedInstance } from '../../instances/connections.rules';
 import { findUnavailable, hasReturned, maxAbsenceMs, namesOf } from './availability.rules';
-import { findStoppingOutage, isOnTrial, withoutEndedOutage } from './gate.rules';
-import type { AppWork } from './gate.rules';
+import { type AppWork, findStoppingOutage, isOnTrial, withoutEndedOutage } from './gate.rules';
 import type { Conditions } from './grant.rules';
-import { hasReportedFailure, isPublished, latestChangesOf } from './turn.rules';
-import type { AppTurns, Change, CurrentValues, Outage, Round, Stop, Turn } from './turn.rules';
+import {
+  type AppTurns,
+  type Change,
+  type CurrentValues,
+  hasReportedFailure,
+  isPublished,
+  latestChangesOf,
+  type Outage,
+  type Round,
+  type Stop,
+  type Turn,
+} from './turn.rules';
 
 const maxListedInstances = 10;
 

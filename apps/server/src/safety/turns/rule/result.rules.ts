@@ -9,6 +9,11 @@
 // on the cluster's clock, `consensus.now`. `startedAt` is derived from the uptime that the service reports.
 import { maxAbsenceMs, selectRecent, surveyLagMs } from './availability.rules';
 import {
+  type AppTurns,
+  type Change,
+  type Client,
+  type ClientName,
+  type CurrentValues,
   hasReportedFailure,
   hasStartedWith,
   haveSameChanges,
@@ -17,18 +22,11 @@ import {
   isSameClient,
   latestChangesOf,
   replaceTurn,
+  type RestartFailure,
+  type Trial,
+  type Turn,
+  type Values,
   withoutTurn,
-} from './turn.rules';
-import type {
-  AppTurns,
-  Change,
-  Client,
-  ClientName,
-  CurrentValues,
-  RestartFailure,
-  Trial,
-  Turn,
-  Values,
 } from './turn.rules';
 
 /** One start of a service, with the values that it started with. */

@@ -2,8 +2,7 @@
 import { splitSummary } from '../../../common/problems/released-messages';
 import type { AuditRecordEntity } from '../../consensus/tables/audit-record.entity';
 import type { AuditSentenceDto } from '../audit.dto';
-import type { ParsedSummary } from './parse-summary';
-import { parseSummary } from './parse-summary';
+import { type ParsedSummary, parseSummary } from './parse-summary';
 import { isUuid, summaryParts } from './summary-parts';
 import { subjectTypes } from './summary-wordings';
 import type { VisibleNames } from './visible-names';

@@ -1,6 +1,5 @@
 import { getMetadataArgsStorage } from 'typeorm';
-import type { UnchainedAuditRecord } from './audit-chain';
-import { auditHash } from './audit-chain';
+import { auditHash, type UnchainedAuditRecord } from './audit-chain';
 import { AuditRecordEntity } from '../tables/audit-record.entity';
 
 const record: UnchainedAuditRecord = {

@@ -1,5 +1,4 @@
-import type { ReplicatedLog } from '@config-guardian/raft-node';
-import { LogError } from '@config-guardian/raft-node';
+import { LogError, type ReplicatedLog } from '@config-guardian/raft-node';
 
 /**
  * Transfers leadership to the specified voter, or to the most up-to-date one if `to` is null. If no voter takes over in

@@ -1,5 +1,11 @@
-import type { FileSystem, LogContinuation } from '@config-guardian/raft-node';
-import { logExists, RealFileSystem, StoppedLog, writeContinuedLog } from '@config-guardian/raft-node';
+import {
+  type FileSystem,
+  type LogContinuation,
+  logExists,
+  RealFileSystem,
+  StoppedLog,
+  writeContinuedLog,
+} from '@config-guardian/raft-node';
 import { existsSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { DataSource } from 'typeorm';

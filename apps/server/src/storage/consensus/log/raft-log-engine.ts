@@ -1,5 +1,10 @@
-import type { LogContinuation, RaftLog } from '@config-guardian/raft-node';
-import { lockDirectory, openRaftLog, systemClock } from '@config-guardian/raft-node';
+import {
+  lockDirectory,
+  type LogContinuation,
+  openRaftLog,
+  type RaftLog,
+  systemClock,
+} from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { once } from 'node:events';
@@ -7,8 +12,7 @@ import { dirname } from 'node:path';
 import type { DataSource } from 'typeorm';
 import { removeRestoreMarker, requireNoUnfinishedRestore } from '../../../common/unfinished-restore';
 import { CommandRegistry } from '../command.registry';
-import { CONSENSUS_OPTIONS } from '../consensus.options';
-import type { ConsensusOptions } from '../consensus.options';
+import { CONSENSUS_OPTIONS, type ConsensusOptions } from '../consensus.options';
 import type { LogEngine, EngineDependencies, OpenedNode } from './log-engine';
 import { recoverLogSwap, swapLog } from './log-swap';
 import { NodeState } from '../node-state';

@@ -1,21 +1,22 @@
-import type { InitialLog, LogStatus, PeerIdentity } from '@config-guardian/raft-node';
 import {
+  ClusterJoiner,
   decodeJson,
   encodeJson,
   Formation,
   formationMethods,
+  type InitialLog,
   invitedMethod,
-  ClusterJoiner,
   logExists,
-  singleNodeLog,
+  type LogStatus,
   PeerError,
+  type PeerIdentity,
+  singleNodeLog,
   waitingMethod,
 } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { setTimeout as delay } from 'node:timers/promises';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { Readiness } from '../../../common/readiness';
 import { PeerNetwork } from './peer-network';
 

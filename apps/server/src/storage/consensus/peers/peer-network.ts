@@ -1,17 +1,19 @@
-import type {
-  LogIdentity,
-  PeerIdentity,
-  ReplacementNotice,
-  TransportHandlers,
-  TransportStats,
+import {
+  decodeJson,
+  encodeJson,
+  type LogIdentity,
+  PeerError,
+  type PeerIdentity,
+  type ReplacementNotice,
+  TcpTransport,
+  type TransportHandlers,
+  type TransportStats,
 } from '@config-guardian/raft-node';
-import { decodeJson, encodeJson, PeerError, TcpTransport } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { Rejected } from '../../../common/problems/rejected';
 import { clusterVersionFloor, fullStopUpgradeStep } from '../../../common/release';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { Certificates } from '../../../common/tls/certificates';
 import type { KeyPair } from '../../../common/tls/key-pair';
 import { InvalidSettingError } from '../../../common/settings/setting';

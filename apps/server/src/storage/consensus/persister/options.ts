@@ -1,5 +1,4 @@
-import type { Clock } from '@config-guardian/raft-node';
-import { systemClock } from '@config-guardian/raft-node';
+import { type Clock, systemClock } from '@config-guardian/raft-node';
 import type { DatabaseSession } from '../../database/database-session';
 
 export interface PersisterLog {

@@ -1,5 +1,4 @@
-import type { LayoutColumn, TableLayout } from '../../database/table-layout';
-import { quote } from '../../database/table-layout';
+import { type LayoutColumn, quote, type TableLayout } from '../../database/table-layout';
 import { textArray } from './text-array';
 
 /** A bulk statement, with one array parameter per column. */

@@ -1,6 +1,5 @@
 import { LogHeadMoved, openDatabaseLog, replaceDatabaseLog } from '@config-guardian/database-log';
-import { asCommitted } from '@config-guardian/raft-node';
-import type { LogContinuation } from '@config-guardian/raft-node';
+import { asCommitted, type LogContinuation } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import type { ClientConfig, Pool, PoolClient } from 'pg';
@@ -8,8 +7,7 @@ import type { DataSource } from 'typeorm';
 import { reject } from '../../../common/problems/rejected';
 import { NodeDatabase } from '../../database/node-database';
 import { CommandRegistry } from '../command.registry';
-import { CONSENSUS_OPTIONS } from '../consensus.options';
-import type { ConsensusOptions } from '../consensus.options';
+import { CONSENSUS_OPTIONS, type ConsensusOptions } from '../consensus.options';
 import type { LogEngine, EngineDependencies, OpenedNode } from '../log/log-engine';
 import { PeerNetwork } from '../peers/peer-network';
 import type { AppliedEntry } from '../state-machine';

@@ -1,6 +1,5 @@
 import 'reflect-metadata';
-import type { CommittedEntry } from '@config-guardian/raft-node';
-import { startIndexOf } from '@config-guardian/raft-node';
+import { type CommittedEntry, startIndexOf } from '@config-guardian/raft-node';
 import type { DataSource } from 'typeorm';
 import { eventually } from '../../../../../../test/support/common/eventually';
 import { aMigratedDatabase, openedDataSource } from '../../../../../../test/support/storage/persisted-node';

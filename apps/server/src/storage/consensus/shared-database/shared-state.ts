@@ -1,5 +1,4 @@
-import type { CommittedEntry, LogConsumer, LogIdentity } from '@config-guardian/raft-node';
-import { startIndexOf } from '@config-guardian/raft-node';
+import { type CommittedEntry, type LogConsumer, type LogIdentity, startIndexOf } from '@config-guardian/raft-node';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
 import { DatabaseSession } from '../../database/database-session';
@@ -12,8 +11,7 @@ import type { NodeIdentity } from '../persister/meta';
 import { restoreState } from '../restore-state';
 import type { AppliedEntry, StateMachine } from '../state-machine';
 import { readMeta } from '../stored-rows';
-import { LeasedPersister } from './leased-persister';
-import type { LeasedPersisterOptions } from './leased-persister';
+import { LeasedPersister, type LeasedPersisterOptions } from './leased-persister';
 
 /** The owner identity recorded for tables that all replicas share. */
 export const sharedOwner = (clusterId: string): NodeIdentity => ({

@@ -4,13 +4,11 @@ import { DatabaseSession } from '../../database/database-session';
 import { layoutOf, quote } from '../../database/table-layout';
 import type { CommandOutcomeEntity } from '../tables/command-outcome.entity';
 import type { CommandRegistry } from '../command.registry';
-import type { NodeIdentity } from '../persister/meta';
-import { insertMetaRow, lockAppliedIndex, metaValues, advanceMeta } from '../persister/meta';
+import { advanceMeta, insertMetaRow, lockAppliedIndex, metaValues, type NodeIdentity } from '../persister/meta';
 import { PersisterTable } from '../persister/table';
 import { StateMachine } from '../state-machine';
 import type { VersionedRow } from '../state/table-definition';
-import type { SnapshotHeader } from './snapshot-lines';
-import { parseHeader, readFileLines, parseRow } from './snapshot-lines';
+import { parseHeader, parseRow, readFileLines, type SnapshotHeader } from './snapshot-lines';
 import { currentFile } from './take-snapshot';
 
 export const historyFile = 'history';

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import type { DataSource } from 'typeorm';
 import type { CommandRegistry } from '../command.registry';
 import type { NodeObservation, SnapshotOperation } from '../observation/node-observation';
-import type { InstalledSnapshot } from './install-snapshot';
-import { installSnapshot } from './install-snapshot';
+import { type InstalledSnapshot, installSnapshot } from './install-snapshot';
 import { readHistory } from './read-history';
 import { takeSnapshot } from './take-snapshot';
 

@@ -1,6 +1,12 @@
 import type { DataSource, QueryRunner } from 'typeorm';
-import { layoutOf, quote, rowReader, selectList } from '../../database/table-layout';
-import type { LayoutColumn, TableLayout } from '../../database/table-layout';
+import {
+  type LayoutColumn,
+  layoutOf,
+  quote,
+  rowReader,
+  selectList,
+  type TableLayout,
+} from '../../database/table-layout';
 import type { TableDefinition } from '../state/table-definition';
 import { rowTexts } from './snapshot-lines';
 

@@ -1,8 +1,7 @@
 import type { DeletionEntity } from '../deletions/deletion.entity';
 import { deletions } from '../deletions/deletions.table';
 import type { Table } from './table';
-import type { ReferenceDefinition, VersionedRow } from './table-definition';
-import { hasNull, keyOf } from './table-definition';
+import { hasNull, keyOf, type ReferenceDefinition, type VersionedRow } from './table-definition';
 
 /** A cascading reference: if the parent row is hidden, so is the row that refers to it. */
 interface ParentReference {

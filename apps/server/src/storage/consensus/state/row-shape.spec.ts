@@ -3,8 +3,7 @@ import { createRegistry } from '../../../../../../test/support/node/every-featur
 import { ProjectEntity } from '../../../access/projects/project.entity';
 import { projects } from '../../../access/projects/projects.table';
 import { shapeOf } from './row-shape';
-import type { EntityClass, TableDefinition } from './table-definition';
-import { defineTable } from './table-definition';
+import { defineTable, type EntityClass, type TableDefinition } from './table-definition';
 
 type Table = TableDefinition<object, string>;
 

@@ -4,10 +4,8 @@ import { RowHash } from './row-hash';
 import { shapeRow } from './row-shape';
 import { rowBytes } from './row-size';
 import { VisibleRows } from './visible-rows';
-import type { KeyRange } from './table';
-import { Table } from './table';
-import type { ReferenceDefinition, TableDefinition, VersionedRow } from './table-definition';
-import { encodeKey } from './table-definition';
+import { type KeyRange, Table } from './table';
+import { encodeKey, type ReferenceDefinition, type TableDefinition, type VersionedRow } from './table-definition';
 import type { ListOptions, TableView } from './table-view';
 
 /** Read access to the replicated state. */

@@ -1,8 +1,7 @@
 import * as fc from 'fast-check';
 import { cases } from '../../../../../../test/support/runner/cases';
 import { Table } from './table';
-import type { TableDefinition, VersionedRow } from './table-definition';
-import { defineTable, encodeKey, endOfPrefix } from './table-definition';
+import { defineTable, encodeKey, endOfPrefix, type TableDefinition, type VersionedRow } from './table-definition';
 
 interface Book extends VersionedRow {
   readonly shelf: string;

@@ -1,8 +1,15 @@
 import BTree from 'sorted-btree';
-import type { VisitedRow, Slot } from './row-store';
-import { RowCursor, RowStore } from './row-store';
-import type { TableDefinition, VersionedRow } from './table-definition';
-import { endOfPrefix, hasNull, isTooLongToIndex, keyOf, nextString, prefixOf } from './table-definition';
+import { RowCursor, RowStore, type Slot, type VisitedRow } from './row-store';
+import {
+  endOfPrefix,
+  hasNull,
+  isTooLongToIndex,
+  keyOf,
+  nextString,
+  prefixOf,
+  type TableDefinition,
+  type VersionedRow,
+} from './table-definition';
 
 /** Compares strings in UTF-16 order, which is the same on every node. */
 const compareStrings = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

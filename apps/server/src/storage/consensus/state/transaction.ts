@@ -4,8 +4,15 @@ import { shapeRow } from './row-shape';
 import type { VisitedRow } from './row-store';
 import type { State, StateView } from './state';
 import type { Table } from './table';
-import type { TableDefinition, VersionedRow } from './table-definition';
-import { encodeKey, hasNull, keyOf, maxIndexedBytes, weightOf } from './table-definition';
+import {
+  encodeKey,
+  hasNull,
+  keyOf,
+  maxIndexedBytes,
+  type TableDefinition,
+  type VersionedRow,
+  weightOf,
+} from './table-definition';
 import type { ListOptions, TableView } from './table-view';
 
 /** A command's change to one row. A history row has no `before`, and a deleted row has no `after`. */

@@ -1,7 +1,6 @@
 import type { HiddenRows } from './hidden-rows';
 import type { VisitedRow } from './row-store';
-import type { VersionedRow } from './table-definition';
-import { encodeKey } from './table-definition';
+import { encodeKey, type VersionedRow } from './table-definition';
 import type { ListOptions, TableView } from './table-view';
 
 /** A view of a table that omits soft-deleted rows. While nothing is hidden, it adds only one comparison per access. */

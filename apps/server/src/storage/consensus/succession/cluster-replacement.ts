@@ -2,8 +2,7 @@ import type { LogIdentity, PeerIdentity, ReplacementNotice } from '@config-guard
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { Readiness } from '../../../common/readiness';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
+import { SETTINGS, type Settings } from '../../../common/settings/settings';
 import { PeerNetwork } from '../peers/peer-network';
 import { ReplacementFiles } from './replacement-files';
 

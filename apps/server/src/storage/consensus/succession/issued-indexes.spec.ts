@@ -1,6 +1,5 @@
 import { startIndexOf } from '@config-guardian/raft-node';
-import { aMachine } from '../../../../../../test/support/storage/state-machine';
-import type { MachineWithLog } from '../../../../../../test/support/storage/state-machine';
+import { aMachine, type MachineWithLog } from '../../../../../../test/support/storage/state-machine';
 import { IssuedIndexes } from './issued-indexes';
 import { succeedCluster } from './succeed-cluster.command';
 

@@ -5,16 +5,13 @@ import { EmbeddedPostgresError, explainWriteErrors } from './embedded-postgres.e
 import { installedBinaries, removeOlderCopies } from './postgres-binaries';
 import { ensureCluster, superuser } from './postgres-cluster';
 import type { PostmasterExit } from './postmaster';
-import { connectionUrl, ensureDatabase } from './postgres-database';
-import type { ConnectionOptions } from './postgres-database';
+import { type ConnectionOptions, connectionUrl, ensureDatabase } from './postgres-database';
 import { findRunnableServer } from './server-account';
-import { ServerLog } from './server-log';
-import type { EmbeddedPostgresLogger } from './server-log';
+import { type EmbeddedPostgresLogger, ServerLog } from './server-log';
 import { serverSettings } from './server-settings';
 import { socketDirectory, socketPort } from './socket-directory';
 import { SupervisedServer } from './supervised-server';
-import { restoreOldCluster, removeOldCluster, upgradeCluster } from './upgrade-cluster';
-import type { CopyDatabase } from './upgrade-cluster';
+import { type CopyDatabase, removeOldCluster, restoreOldCluster, upgradeCluster } from './upgrade-cluster';
 
 export interface EmbeddedPostgresOptions {
   /**

@@ -4,8 +4,14 @@ import { mkdir, open, readFile, readdir, rename, rm, rmdir } from 'node:fs/promi
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { EmbeddedPostgresError, errorCode, messageOf, externalDatabaseHint } from './embedded-postgres.error';
-import { commandOf, chownRecursively, claimDirectory, serverEnvironment, spawnIdentity } from './server-account';
-import type { RunnableServer } from './server-account';
+import {
+  chownRecursively,
+  claimDirectory,
+  commandOf,
+  type RunnableServer,
+  serverEnvironment,
+  spawnIdentity,
+} from './server-account';
 
 export const majorVersion = '18';
 export const superuser = 'config_guardian';

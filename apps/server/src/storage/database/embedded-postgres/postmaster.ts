@@ -1,11 +1,9 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { EmbeddedPostgresError } from './embedded-postgres.error';
 import { postmasterFilePath, readPostmasterFile } from './postmaster-file';
-import { commandOf, serverEnvironment, spawnIdentity } from './server-account';
-import type { RunnableServer } from './server-account';
+import { commandOf, type RunnableServer, serverEnvironment, spawnIdentity } from './server-account';
 import type { ServerLog } from './server-log';
 
 export interface PostmasterExit {

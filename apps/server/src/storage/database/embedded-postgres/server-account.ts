@@ -4,8 +4,7 @@ import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { EmbeddedPostgresError, errorCode, messageOf, externalDatabaseHint } from './embedded-postgres.error';
-import { binariesIn, isNpmPackage, linkLibraries, copyBinaries } from './postgres-binaries';
-import type { PostgresBinaries } from './postgres-binaries';
+import { binariesIn, copyBinaries, isNpmPackage, linkLibraries, type PostgresBinaries } from './postgres-binaries';
 
 /**
  * The OS user that runs the server. PostgreSQL refuses to run as root, so a node running as root needs another user.

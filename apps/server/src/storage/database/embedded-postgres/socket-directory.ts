@@ -3,8 +3,7 @@ import { lstat, mkdir, mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorCode } from './embedded-postgres.error';
-import { claimDirectory } from './server-account';
-import type { ServerAccount } from './server-account';
+import { claimDirectory, type ServerAccount } from './server-account';
 
 export const socketPort = 5432; // Used only in the socket's file name.
 

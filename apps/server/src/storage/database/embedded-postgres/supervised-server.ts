@@ -1,8 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { backoffMs } from '@config-guardian/values';
 import { EmbeddedPostgresError, externalDatabaseHint } from './embedded-postgres.error';
-import { Postmaster } from './postmaster';
-import type { PostmasterExit } from './postmaster';
+import { Postmaster, type PostmasterExit } from './postmaster';
 import { stopOrphanedServer } from './postmaster-file';
 import type { RunnableServer } from './server-account';
 import type { EmbeddedPostgresLogger, ServerLog } from './server-log';

@@ -1,17 +1,19 @@
 import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { EmbeddedPostgresError, errorCode, externalDatabaseHint } from './embedded-postgres.error';
-import { ServerLog } from './server-log';
-import type { EmbeddedPostgresLogger } from './server-log';
-import type { ServerAccount } from './server-account';
-import { findRunnableServer, claimDirectory } from './server-account';
+import { type EmbeddedPostgresLogger, ServerLog } from './server-log';
+import { claimDirectory, findRunnableServer, type RunnableServer, type ServerAccount } from './server-account';
 import { binariesOfMajor } from './postgres-binaries';
-import { readMajorVersion, runInitdb, majorVersion, superuser, syncDirectory } from './postgres-cluster';
-import type { ClusterOptions } from './postgres-cluster';
-import type { ConnectionOptions } from './postgres-database';
-import { ensureDatabase } from './postgres-database';
+import {
+  type ClusterOptions,
+  majorVersion,
+  readMajorVersion,
+  runInitdb,
+  superuser,
+  syncDirectory,
+} from './postgres-cluster';
+import { type ConnectionOptions, ensureDatabase } from './postgres-database';
 import { stopOrphanedServer } from './postmaster-file';
-import type { RunnableServer } from './server-account';
 import { serverSettings } from './server-settings';
 import { socketPort } from './socket-directory';
 import { SupervisedServer } from './supervised-server';

@@ -1,7 +1,6 @@
 import { defineCommand } from '../../../../storage/consensus/command';
 import { anyUser } from '../../../../access/users/users.permissions';
-import { commentSubject, requireCommenter } from '../comment.rules';
-import type { CommentScope } from '../comment.rules';
+import { type CommentScope, commentSubject, requireCommenter } from '../comment.rules';
 import { comments } from '../comments.table';
 import { joinIds } from '../../../../content/write-gate/change-request.rules';
 

@@ -2,8 +2,7 @@ import { reject } from '../../../../common/problems/rejected';
 import { defineCommand } from '../../../../storage/consensus/command';
 import { anyUser, requireActor } from '../../../../access/users/users.permissions';
 import { commentDeleted } from '../comment.events';
-import { commentSubject, mayDeleteComment, requireCommenter } from '../comment.rules';
-import type { CommentScope } from '../comment.rules';
+import { type CommentScope, commentSubject, mayDeleteComment, requireCommenter } from '../comment.rules';
 import { commentRemovals } from '../comments.table';
 
 export interface DeleteComment extends CommentScope {
