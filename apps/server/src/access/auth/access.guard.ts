@@ -61,10 +61,12 @@ export class AccessGuard implements CanActivate {
     // `apply` checks users and roles, but not the email address in a client certificate, or If-None-Match.
     const isCheckedAgain =
       isCheckedAgainOnApply && context.certifiedEmails === undefined && context.ifNoneMatch === null;
+    // An unconfirmed request skips the barrier below.
     context.isUnconfirmed = isCheckedAgain && this.#isAllowedByRecentState(credential, permission, subject);
-    // The session or API token may have just been created on another node. If not, it is rejected first, so that an
-    // unknown caller cannot cause a 503 by asking for a consistency that no node has.
-    if ((consistency.level === 'local' || consistency.minIndex !== null) && !this.authentication.isKnown(credential)) {
+    // A session or API token that this node does not know may have just been created on another node, so catch up and
+    // look again. An unknown caller is rejected here, before it can cause a 503 by asking for a consistency that no node has.
+    const hasCustomConsistency = consistency.level === 'local' || consistency.minIndex !== null;
+    if (hasCustomConsistency && !this.authentication.isKnown(credential)) {
       await this.consensus.barrier(linearizable, context.deadline);
       this.authentication.requireCaller(credential);
     }
@@ -75,6 +77,7 @@ export class AccessGuard implements CanActivate {
     if (context.certifiedEmails) requireOwnCertificate(context, requireActor(this.consensus.state, caller).email);
     if (context.bodyRejection) throw context.bodyRejection;
     if (!takesBody) rejectUnexpectedBody(request.body);
+    // The rate limit and the handler read the caller from the context.
     Object.assign(context, caller);
     context.sessionId = 'familyId' in credential ? credential.familyId : null;
     if (this.#isRateLimited) await this.userLimit.canActivate(execution);

@@ -13,7 +13,7 @@ export interface Allowance {
 interface Window {
   endsAt: number;
   /** The cluster-wide count in the last reply from Redis. */
-  shared: number;
+  clusterCount: number;
   /** Requests that were sent to Redis and are awaiting its reply. */
   inFlight: number;
   /** Requests not yet sent to Redis, or sent without getting a reply. In the latter case Redis may have received them. */
@@ -63,7 +63,7 @@ export class RequestLimit {
   /** Counts a request unless it exceeds the limit. */
   consume(key: string): Allowance | Promise<Allowance> {
     const window = this.#windowOf(key);
-    return this.#mustSync(window) ? this.#consumeShared(key) : this.#count(key, window);
+    return this.#mustSync(window) ? this.#consumeAfterSync(key) : this.#count(key, window);
   }
 
   /**
@@ -77,7 +77,7 @@ export class RequestLimit {
     return allowance.isAllowed ? allowance : undefined;
   }
 
-  #consumeShared(key: string): Promise<Allowance> {
+  #consumeAfterSync(key: string): Promise<Allowance> {
     return new Promise((resolve) => {
       const waiting = this.#waiting.get(key);
       if (waiting) waiting.push(resolve);
@@ -87,27 +87,28 @@ export class RequestLimit {
     });
   }
 
-  #mustSync({ shared, inFlight, unsent }: Window): boolean {
+  /** Whether this node has used a whole slice since the last reply, and Redis could still change the outcome. */
+  #mustSync({ clusterCount, inFlight, unsent }: Window): boolean {
     const unsynced = inFlight + unsent;
     return (
       unsynced >= this.#sliceSize &&
-      shared + unsynced < this.options.requests &&
+      clusterCount + unsynced < this.options.requests &&
       (this.options.shared?.isUsable ?? false)
     );
   }
 
   #count(key: string, window: Window): Allowance {
     const { requests: limit, shared } = this.options;
-    const used = window.shared + window.inFlight + window.unsent;
+    const used = window.clusterCount + window.inFlight + window.unsent;
     if (used >= limit) return this.#allowance(false, window);
     window.unsent += 1;
     if (shared) this.#sendCountsLater(key, window);
     return this.#allowance(true, window);
   }
 
-  #allowance(isAllowed: boolean, { shared, inFlight, unsent, endsAt }: Window): Allowance {
+  #allowance(isAllowed: boolean, { clusterCount, inFlight, unsent, endsAt }: Window): Allowance {
     const { requests: limit } = this.options;
-    const used = Math.min(limit, shared + inFlight + unsent);
+    const used = Math.min(limit, clusterCount + inFlight + unsent);
     return { isAllowed, limit, used, resetMs: Math.max(0, endsAt - performance.now()) };
   }
 
@@ -116,7 +117,7 @@ export class RequestLimit {
     const existing = this.#windows.get(key);
     if (existing && existing.endsAt > now) return existing;
     const sequence = ++this.#lastSequence;
-    const window = { endsAt: now + this.options.windowMs, shared: 0, inFlight: 0, unsent: 0, sequence };
+    const window = { endsAt: now + this.options.windowMs, clusterCount: 0, inFlight: 0, unsent: 0, sequence };
     this.#windows.set(key, window);
     return window;
   }
@@ -134,10 +135,13 @@ export class RequestLimit {
     setImmediate(() => void this.#sendCounts());
   }
 
-  /** Never rejects. Counts that could not be sent are kept for the next attempt. */
+  /**
+   * Sends one batch, unless one is in flight, and then schedules the next. Never rejects. Counts that could not be sent
+   * are kept for the next attempt.
+   */
   #sendCounts(): Promise<void> {
     this.#isSyncScheduled = false;
-    this.#activeSync ??= this.#sendCountsNow().finally(() => {
+    this.#activeSync ??= this.#sendBatch().finally(() => {
       this.#activeSync = undefined;
       clearTimeout(this.#timer);
       this.#timer =
@@ -154,7 +158,7 @@ export class RequestLimit {
     return [...this.#unsentKeys].some((key) => 2 * (this.#windows.peek(key)?.unsent ?? 0) >= this.#sliceSize);
   }
 
-  async #sendCountsNow(): Promise<void> {
+  async #sendBatch(): Promise<void> {
     const batch = this.#takeBatch();
     if (batch.length === 0) return;
     const counts = new Map(
@@ -172,7 +176,7 @@ export class RequestLimit {
   }
 
   #onReply({ total, resetMs }: SharedWindow, window: Window, waiting: readonly Waiter[]): void {
-    window.shared = total;
+    window.clusterCount = total;
     window.inFlight = 0;
     window.sequence = ++this.#lastSequence;
     window.endsAt = performance.now() + resetMs;
@@ -198,7 +202,9 @@ export class RequestLimit {
       const waiting = this.#waiting.get(key) ?? [];
       this.#waiting.delete(key);
       const window = waiting.length > 0 ? this.#windowOf(key) : this.#windows.peek(key);
-      if (!window || (waiting.length === 0 && (window.endsAt <= now || window.unsent === 0))) continue;
+      if (!window) continue;
+      const hasNothingToSend = window.endsAt <= now || window.unsent === 0;
+      if (waiting.length === 0 && hasNothingToSend) continue;
       window.inFlight = window.unsent;
       window.unsent = 0;
       batch.push({ key, window, waiting });

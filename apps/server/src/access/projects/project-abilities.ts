@@ -35,9 +35,15 @@ const abilitiesByRole: Readonly<Record<RoleName, readonly Ability[]>> = {
   admin: adminAbilities,
 };
 
-const apiTokenAbilities: ReadonlySet<Ability> = new Set([
-  ...(['project.read', 'config.read', 'config.validate', 'config.update', 'config.create'] as const),
-  ...(['config.change-schema', 'config.rollback', 'config.delete'] as const),
+const apiTokenAbilities: ReadonlySet<Ability> = new Set<Ability>([
+  'project.read',
+  'config.read',
+  'config.validate',
+  'config.update',
+  'config.create',
+  'config.change-schema',
+  'config.rollback',
+  'config.delete',
 ]);
 
 const manageTokenAbilities: ReadonlySet<Ability> = new Set(['role.read', 'audit.read'] as const);

@@ -69,18 +69,20 @@ export class ProjectsService {
     const ids = query.ids === undefined ? undefined : new Set(query.ids.split(','));
     if (query.deleted) return this.#listDeleted(query, ids, context);
     const { state } = this.consensus;
-    const seesAll = visibleProjectIds(state, context) === null;
-    const listsByBase = query.include === 'environments-without-base';
+    const seesAllProjects = visibleProjectIds(state, context) === null;
+    const includesEnvironmentsOfHiddenBases = query.include === 'environments-without-base';
     const isListed = (project: ProjectEntity): boolean => {
       if (ids?.has(project.id) === false) return false;
       const { parentId } = parseProjectName(project);
       if (query.copyable) return parentId === null && mayCopyProject(state, context, project.id);
       if (parentId === null || query.include === 'environments') return true;
-      return listsByBase && !seesAll && roleOf(state, context, parentId) === null;
+      // The caller cannot reach such an environment through its base project, so it is listed as `PROJECT/ENVIRONMENT`.
+      return includesEnvironmentsOfHiddenBases && !seesAllProjects && roleOf(state, context, parentId) === null;
     };
     const nameOf = (project: ProjectEntity): string => {
-      const parentName = listsByBase ? parentNameOf(state, project) : null;
-      return `${parentName === null ? '' : `${parentName}/`}${parseProjectName(project).name}`;
+      const parentName = includesEnvironmentsOfHiddenBases ? parentNameOf(state, project) : null;
+      const { name } = parseProjectName(project);
+      return parentName === null ? name : `${parentName}/${name}`;
     };
     return namedPage(query, this.settings.maxResponseBytes, {
       *rowsAfter(after) {
@@ -164,7 +166,10 @@ export class ProjectsService {
     return toProjectView(this.consensus.state, context, project);
   }
 
-  /** Newer versions of `command` also update change requests, so a higher layer defines them. */
+  /**
+   * Newer versions of `command` also update change requests, so a higher layer defines them. `checkRisks` rejects if the
+   * deletion has a risk that the caller has not accepted.
+   */
   async delete(
     projectId: string,
     context: RequestContext,

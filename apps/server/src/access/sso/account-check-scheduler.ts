@@ -56,7 +56,10 @@ export class AccountCheckScheduler implements LeaderTask, OnModuleInit, OnModule
     const { now } = this.consensus;
     const { term } = this.consensus.status();
     // A new leader skips one scan, because the previous leader may still be storing a rotated token.
-    if (term !== this.#term) [this.#term, this.#lastScanAt] = [term, now];
+    if (term !== this.#term) {
+      this.#term = term;
+      this.#lastScanAt = now;
+    }
     if (now - this.#lastScanAt < scanIntervalMs) return;
     this.#lastScanAt = now;
     void this.checkDueAccounts();
@@ -79,6 +82,7 @@ export class AccountCheckScheduler implements LeaderTask, OnModuleInit, OnModule
         if (failure) failures.push(failure);
       }
     };
+    // All workers share one iterator, so each account is checked once.
     const due = this.#dueUserIds().values();
     await Promise.all(Array.from({ length: concurrency }, () => checkAccounts(due)));
     // If a failure looks like an outage, check a healthy account too. Only that shows whether the provider is down or
@@ -91,6 +95,7 @@ export class AccountCheckScheduler implements LeaderTask, OnModuleInit, OnModule
 
   async #checkAccount(userId: string): Promise<ProviderFailure | undefined> {
     const previousFailureAt = this.#failedAt.get(userId);
+    // Count the check as failed until it succeeds, so that an exception counts as a failure too.
     this.#failedAt.set(userId, this.consensus.now);
     try {
       const failure = await this.accountCheck.run(userId, previousFailureAt);
@@ -130,7 +135,9 @@ export class AccountCheckScheduler implements LeaderTask, OnModuleInit, OnModule
   #checkIntervalMsOf(userId: string): number {
     const { state } = this.consensus;
     const session = state.of(providerSessions).get(userId);
+    // For these users, a check can only retry or erase a stored refresh token.
     if (isSuspended(state, userId) || !hasSsoAccount(state, userId)) return session?.token ? checkIntervalMs : Infinity;
-    return this.#failedAt.has(userId) || session?.refusedAt ? retryIntervalMs : checkIntervalMs;
+    const isFailing = this.#failedAt.has(userId) || Boolean(session?.refusedAt);
+    return isFailing ? retryIntervalMs : checkIntervalMs;
   }
 }

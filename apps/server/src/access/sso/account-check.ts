@@ -30,6 +30,8 @@ const graceMs = 5 * 60_000;
 const maxRetryMs = 7 * 24 * 3_600_000;
 /** How long the result of an outage probe is reused. Checks of users without a usable refresh token share one probe. */
 const outageProbeTtlMs = 30_000;
+/** The stored `token` of a provider session that has no refresh token. */
+const noToken = '';
 const maxStoreAttempts = 10;
 const storeRetryMs = 500;
 
@@ -37,11 +39,15 @@ const storeRetryMs = 500;
  * Checks one SSO account with the identity provider, and applies the result. If the provider rejects the account, the
  * user is suspended immediately. Any other failure suspends the user after a grace period. An outage of the provider
  * never suspends anyone.
+ *
+ * A user's provider session holds the encrypted refresh token and two times. `askedAt` is the last confirmation of the
+ * account. Commands also use it to ignore a check that a newer sign-in has overtaken. `refusedAt` is when checks began to
+ * fail, or null.
  */
 @Injectable()
 export class AccountCheck {
   /** When the provider last confirmed any account. */
-  #confirmedAt = 0;
+  #anyAccountConfirmedAt = 0;
   #outageProbe: { readonly at: number; readonly outage: Promise<ProviderFailure | undefined> } | undefined;
 
   constructor(
@@ -53,19 +59,22 @@ export class AccountCheck {
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'oidcAdminGroup'>,
   ) {}
 
-  /** Returns the failure if the check should be retried soon. */
+  /**
+   * Returns the failure if the check should be retried soon. `previousFailureAt` is when this account's previous check
+   * started, if that check failed.
+   */
   async run(userId: string, previousFailureAt = Infinity): Promise<ProviderFailure | undefined> {
     const session = this.consensus.state.of(providerSessions).get(userId);
     if (session && this.#isAbandoned(userId)) {
       // Erase the refresh token, which would otherwise keep its encryption key from being retired.
-      await this.consensus.executeAsSystem(noteFailedCheck, { userId, askedAt: session.askedAt, token: '' });
+      await this.consensus.executeAsSystem(noteFailedCheck, { userId, askedAt: session.askedAt, token: noToken });
       return undefined;
     }
     // There is no row after a restore from a backup, or if an earlier release got no refresh token.
     if (!session?.token) {
       const outage = await this.#detectOutage();
       if (outage) return outage;
-      await this.#recordFailure(userId, session, '', { message: 'there is no refresh token', isOutage: false });
+      await this.#recordFailure(userId, session, noToken, { message: 'there is no refresh token', isOutage: false });
       return undefined;
     }
     const refreshToken = this.ssoService.decryptToken(session.token);
@@ -81,13 +90,16 @@ export class AccountCheck {
       case 'confirmed':
         return this.#confirm(session, renewal);
       case 'rejected':
-        if (isSuspended(this.consensus.state, userId)) await this.#recordFailure(userId, session, '', renewal.failure);
+        if (isSuspended(this.consensus.state, userId))
+          await this.#recordFailure(userId, session, noToken, renewal.failure);
         else await this.#suspend(session, 'rejected', renewal.failure);
         return undefined;
       case 'failed': {
-        const isRotated = renewal.refreshToken !== refreshToken;
         // If the provider has confirmed other accounts since this one last failed, it is not an outage.
-        if (renewal.failure.isOutage && this.#confirmedAt < previousFailureAt) return renewal.failure;
+        const isProviderDown = renewal.failure.isOutage && this.#anyAccountConfirmedAt < previousFailureAt;
+        if (isProviderDown) return renewal.failure;
+        // Keep the stored ciphertext unless the token or the encryption key has changed, so that nothing is rewritten.
+        const isRotated = renewal.refreshToken !== refreshToken;
         const encrypted = this.ssoService.encryptToken(renewal.refreshToken);
         const token = isRotated || kidOf(encrypted) !== kidOf(session.token) ? encrypted : session.token;
         return this.#recordFailure(userId, session, token, renewal.failure);
@@ -117,12 +129,14 @@ export class AccountCheck {
     { userId, askedAt, refusedAt: failingSince }: ProviderSessionEntity,
     { refreshToken, groups, failure }: Extract<Renewal, { outcome: 'confirmed' }>,
   ): Promise<ProviderFailure | undefined> {
-    this.#confirmedAt = this.consensus.now;
+    this.#anyAccountConfirmedAt = this.consensus.now;
     // Re-encrypt even an unchanged token, so that old encryption keys can be retired.
     const renewalPayload = { userId, askedAt, token: this.ssoService.encryptToken(refreshToken) };
     const { result } = await retry(() => this.consensus.executeAsSystem(renewAccount, renewalPayload));
+    // The user has signed in since the check started, so its result is outdated.
     if (result.askedAt === null) return failure;
     if (groups === 'unavailable') {
+      // The renewal has cleared `refusedAt`. Set it again, because the grace period for the groups runs from that time.
       const failurePayload = {
         ...renewalPayload,
         askedAt: result.askedAt,
@@ -152,6 +166,7 @@ export class AccountCheck {
     return failingSince !== null && this.consensus.now - Date.parse(failingSince) >= graceMs;
   }
 
+  /** Stores the failure with the encrypted `token` for the next check, and suspends the user after the grace period. */
   async #recordFailure(
     userId: string,
     session: ProviderSessionEntity | undefined,
@@ -159,7 +174,8 @@ export class AccountCheck {
     failure: ProviderFailure,
   ): Promise<ProviderFailure> {
     const { now } = this.consensus;
-    if (!session?.refusedAt || token !== session.token) {
+    const isAlreadyRecorded = Boolean(session?.refusedAt) && token === session?.token;
+    if (!isAlreadyRecorded) {
       const payload = { userId, askedAt: session?.askedAt ?? null, token };
       await retry(() => this.consensus.executeAsSystem(noteFailedCheck, payload));
     }

@@ -69,7 +69,10 @@ async function rejectUnavailable(error: unknown): Promise<never> {
 @Injectable()
 export class IdentityProvider {
   #configuration: Promise<OpenId.Configuration> | undefined;
-  /** Maps the refresh token of each accepted refresh in progress to the token to use next, which may be a rotated one. */
+  /**
+   * For each `renew` in progress, maps the presented refresh token to the one to use next, which may be a rotated one.
+   * `#fetch` adds the entry as soon as the provider accepts the token, and `renew` removes it.
+   */
   readonly #nextTokens = new Map<string, string>();
 
   constructor(
@@ -114,11 +117,15 @@ export class IdentityProvider {
       .catch(this.#rejectSignIn);
     const idToken = tokens.claims() ?? reject('sign-in-refused', 'The identity provider returned no ID token.');
     const claims = await this.#withUserInfo(connection, tokens.access_token, idToken).catch(this.#rejectSignIn);
-    const [name, expected] = findMissingClaim(claims, this.settings.oidcRequire ?? []) ?? [];
-    if (name !== undefined && parseGroups(claims, name) === null)
+    const [missingClaim, expected] = findMissingClaim(claims, this.settings.oidcRequire ?? []) ?? [];
+    // A provider leaves out a list of groups that is too long, which needs a different explanation.
+    if (missingClaim !== undefined && parseGroups(claims, missingClaim) === null)
       reject('sign-in-refused', describeGroupsProblem('too-many'));
-    if (name !== undefined)
-      reject('sign-in-refused', `Your account must have the claim ${name} with the value ${expected} to sign in.`);
+    if (missingClaim !== undefined)
+      reject(
+        'sign-in-refused',
+        `Your account must have the claim ${missingClaim} with the value ${expected} to sign in.`,
+      );
     return {
       issuer: idToken.iss,
       subject: idToken.sub,
@@ -137,26 +144,27 @@ export class IdentityProvider {
 
   /** Checks with a refresh token that the account still exists, and reads its current groups. Never throws. */
   async renew(presentedToken: string): Promise<Renewal> {
-    const refreshToken = (): string => this.#nextTokens.get(presentedToken) ?? presentedToken;
+    const nextToken = (): string => this.#nextTokens.get(presentedToken) ?? presentedToken;
     let idToken: OpenId.IDToken | undefined;
     try {
       const connection = await this.#connect();
       const tokens = await connection.client.refreshTokenGrant(connection.configuration, presentedToken);
       idToken = tokens.claims();
       const claims = await this.#withUserInfo(connection, tokens.access_token, idToken);
-      return this.#evaluateClaims(claims, tokens.id_token !== undefined, refreshToken());
+      return this.#evaluateClaims(claims, tokens.id_token !== undefined, nextToken());
     } catch (error) {
       const failure = await describeFailure(error);
+      const wasTokenAccepted = this.#nextTokens.has(presentedToken);
       // The provider accepted the token, and then its signing keys or userinfo endpoint were unavailable.
-      if (this.#nextTokens.has(presentedToken) && failure.isOutage)
+      if (wasTokenAccepted && failure.isOutage)
         return {
           outcome: 'confirmed',
-          refreshToken: refreshToken(),
+          refreshToken: nextToken(),
           failure,
           groups: this.#groupsIn(idToken ?? {}, 'unavailable'),
         };
       if (failure.error === 'invalid_grant') return { outcome: 'rejected', failure };
-      return { outcome: 'failed', refreshToken: refreshToken(), failure };
+      return { outcome: 'failed', refreshToken: nextToken(), failure };
     } finally {
       this.#nextTokens.delete(presentedToken);
     }

@@ -86,6 +86,7 @@ export class UsersService {
     return (await this.consensus.execute(createErasableUser, payload, context)).result;
   }
 
+  /** The caller chooses `command`, because the variant that also revokes API tokens is defined in a higher layer. */
   async update(
     command: CommandDefinition<UpdateUser, PublicUser>,
     userId: string,
@@ -116,6 +117,7 @@ export class UsersService {
       if (password !== undefined) this.#sendNotice('password-changed', previousUser, context);
       if (previousUser.email !== result.email) this.#sendNotice('email-changed', previousUser, context);
     }
+    // A new password turns a suspended SSO user into a password user, which lifts the suspension.
     if (password === undefined || !result.suspendedAt) return result;
     if (isSuspended(this.consensus.state, userId)) await this.consensus.executeAsSystem(unlinkUser, { userId });
     return this.get(userId);
@@ -145,7 +147,10 @@ export class UsersService {
     return user && etagOf(user.modIndex);
   }
 
-  /** Users must confirm their current password to change their own password or email address. */
+  /**
+   * Users must confirm their current password to change their own password or email address. Returns the hash that the
+   * password was checked against, or undefined if no check was needed.
+   */
   async #checkCurrentPassword(
     userId: string,
     dto: UpdateUserDto,

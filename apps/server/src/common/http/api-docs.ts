@@ -119,6 +119,8 @@ const ifMatch = ApiHeader({
   schema: { type: 'string', example: '"42"' },
 });
 
+const successDescriptions = { 200: 'OK', 201: 'Created', 204: 'Done' } as const;
+
 /** Documents a route that proposes a command, and sets its status. A 201 has a Location header; a 204 has no body. */
 export function Writes(
   type: Type<unknown> | null,
@@ -141,7 +143,7 @@ export function Writes(
     ...(acceptsIfMatch ? [ifMatch] : []),
     ApiResponse({
       status,
-      description: status === 201 ? 'Created' : status === 204 ? 'Done' : 'OK',
+      description: successDescriptions[status],
       headers: { ...indexHeader, ...(status === 201 && location), ...(status !== 204 && etagHeader) },
       ...(type && { type }),
     }),
@@ -151,7 +153,7 @@ export function Writes(
 
 const binaryContent = { schema: { type: 'string' as const, format: 'binary' } };
 
-/** An export. Go clients keep its JSON text, because a map would round large integers. */
+/** The schema of an exported JSON file. Go clients keep the file's text, because a map would round large integers. */
 export const jsonFileSchema = { type: 'object' as const, additionalProperties: true, 'x-go-type': 'json.RawMessage' };
 
 const jsonContent = { schema: jsonFileSchema };
@@ -193,12 +195,12 @@ export function AcceptsStream(
   type: Type<unknown>,
   { problems: codes = [] }: { problems?: readonly ProblemCode[] } = {},
 ) {
-  const bodyProblems = ['request-timeout', 'payload-too-large', 'unsupported-media-type'] as const;
+  const streamProblems = ['request-timeout', 'payload-too-large', 'unsupported-media-type'] as const;
   return applyDecorators(
     ApiBody({ required: true, schema: binaryContent.schema }),
     ApiConsumes(...[mediaTypes].flat()),
     ApiResponse({ status: 200, type, description: 'OK', headers: indexHeader }),
-    Problems(...commonProblems, ...authProblems, ...bodyProblems, ...codes),
+    Problems(...commonProblems, ...authProblems, ...streamProblems, ...codes),
   );
 }
 

@@ -47,12 +47,15 @@ export type ProblemDocument = Omit<ProblemDto, 'errors' | 'breaks' | 'changesets
 
 const maxTextLength = 1000;
 
+/** `schema-changed` is an internal code, which tells the proposer of a command to retry. Clients see `overloaded`. */
+const publicCodeOf = ({ code }: Rejected): ProblemCode => (code === 'schema-changed' ? 'overloaded' : code);
+
 /** Builds the response body for a rejection. `mistake` is a hint from `describeMistake` that replaces the detail. */
 export function problemDocument(
   rejection: Rejected,
   request: { readonly path: string; readonly requestId: string; readonly mistake?: string | undefined },
 ): ProblemDocument {
-  const code: ProblemCode = rejection.code === 'schema-changed' ? 'overloaded' : rejection.code;
+  const code = publicCodeOf(rejection);
   const { title, explanation, status } = problems[code];
   const { currentVersion, breaks, hidden, changesets, warnings, failedPrecondition } = rejection.detail;
   const detail = rejection.detail.detail && inCurrentWording(rejection.detail.detail);
@@ -109,13 +112,14 @@ export class ProblemDetailsFilter implements ExceptionFilter {
 
 /** A 503 promises that nothing was written, so any server failure after a possible write becomes `outcome-unknown`. */
 function accountForWrites(rejection: Rejected, { context }: Partial<ContextRequest>): Rejected {
-  const { status, title } = problems[rejection.code === 'schema-changed' ? 'overloaded' : rejection.code];
+  const { status, title } = problems[publicCodeOf(rejection)];
   if (status < 500 || rejection.code === 'outcome-unknown' || !context?.deadline.mayHaveWritten) return rejection;
   const cause = rejection.detail.detail ?? `${title}.`;
   const detail = `${cause} The change may have been applied. Repeat the request with the same Idempotency-Key to get the outcome.`;
   return new Rejected('outcome-unknown', { detail, retryAfterSeconds: 1, changesets: rejection.detail.changesets });
 }
 
+/** Appends the node's fault to the detail, if `findCause` knows of one. */
 function withCause(rejection: Rejected, findCause?: CauseFinder): Rejected {
   const { code, detail } = rejection;
   if (code === 'schema-changed') return rejection;
@@ -127,14 +131,15 @@ function withCause(rejection: Rejected, findCause?: CauseFinder): Rejected {
   });
 }
 
+/** Sends the rejection as a problem document with its headers. If the response has already started, aborts it instead. */
 export function sendProblem(request: Request, response: Response, failure: Rejected, findCause?: CauseFinder): void {
   // The node already responded to this request during shutdown.
   if (response.writableEnded) return;
   if (response.headersSent) return void response.destroy();
   const rejection = withCause(accountForWrites(failure, request as Partial<ContextRequest>), findCause);
-  // The query string is omitted, because it may contain secrets.
   const requestId = (request as Partial<ContextRequest>).context?.requestId ?? '';
   const mistake = rejection.code === 'schema-changed' ? undefined : describeMistake(rejection.code, request);
+  // The query string is omitted, because it may contain secrets.
   const problem = problemDocument(rejection, { path: redactPath(request.path) || '/', requestId, mistake });
   rememberProblem(response, problem);
   const { retryAfterSeconds, allow, etag } = rejection.detail;

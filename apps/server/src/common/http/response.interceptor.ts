@@ -62,17 +62,18 @@ export class ResponseInterceptor implements NestInterceptor {
 
   intercept(execution: ExecutionContext, next: CallHandler): Observable<unknown> {
     const response = execution.switchToHttp().getResponse<Response>();
-    const location = this.reflector.get<((resource: unknown) => string | null) | undefined>(
+    const locationOf = this.reflector.get<((resource: unknown) => string | null) | undefined>(
       locationKey,
       execution.getHandler(),
     );
-    const etag = this.reflector.get<EtagOf<Resource> | undefined>(etagKey, execution.getHandler());
+    const etagOfBody = this.reflector.get<EtagOf<Resource> | undefined>(etagKey, execution.getHandler());
     const request = execution.switchToHttp().getRequest<ContextRequest>();
     const isRead = isReadRequest(request);
     // Capture the index first: the state may advance while a response is read from the history.
     const indexBefore = this.appliedIndex();
-    // When the state was last known to be current. Only local reads report an age; for others this is -Infinity.
+    // When the state was last known to be current. Only local reads report an age.
     const confirmedAt = performance.now() - (isLocalRead(request) ? this.stateAgeMs() : Infinity);
+    const hasKnownAge = confirmedAt > -Infinity;
     const { deadline } = request.context;
     // One interceptor enforces the deadline and sets the headers, because each extra interceptor costs an async
     // resource and an observable chain per request.
@@ -87,14 +88,13 @@ export class ResponseInterceptor implements NestInterceptor {
         // Authenticated responses are private and must not be cached.
         if (request.context.actorId !== null && !response.hasHeader('Cache-Control'))
           response.setHeader('Cache-Control', 'private, no-store');
-        if (confirmedAt > -Infinity)
-          response.setHeader('X-Config-Age', formatConfigAge(performance.now() - confirmedAt));
+        if (hasKnownAge) response.setHeader('X-Config-Age', formatConfigAge(performance.now() - confirmedAt));
         // A dry-run delete returns a preview in the body.
         if (response.statusCode === 204 && body !== undefined) response.status(200);
-        const url = location?.(body);
+        const url = locationOf?.(body);
         if (url === null) response.status(200);
         else if (url !== undefined) response.setHeader('Location', url);
-        if (etag && hasModIndex(body)) setEtag(request, response, etag(body));
+        if (etagOfBody && hasModIndex(body)) setEtag(request, response, etagOfBody(body));
         return toJson(body, response);
       }),
     );
@@ -105,6 +105,7 @@ export class ResponseInterceptor implements NestInterceptor {
 function setEtag(request: ContextRequest, response: Response, etag: string): void {
   const matched = isReadRequest(request) ? matchEtag(request.headers['if-none-match'], etag) : undefined;
   response.setHeader('ETag', matched ?? etag);
+  // Express responds with 304 if `fresh` is true.
   Object.defineProperty(request, 'fresh', { value: matched !== undefined });
 }
 

@@ -16,8 +16,9 @@ function parsePeers(value: string): ReadonlyMap<string, string> | undefined {
     return { nodeId, address, isValid: rest.length === 0 && nodeIdPattern.test(nodeId) && isAddress(address) };
   });
   const peers = new Map(pairs.map(({ nodeId, address }) => [nodeId, address]));
-  const isValid = pairs.every((pair) => pair.isValid) && new Set(peers.values()).size === pairs.length;
-  return isValid && peers.size === pairs.length ? peers : undefined;
+  const hasUniqueIds = peers.size === pairs.length;
+  const hasUniqueAddresses = new Set(peers.values()).size === pairs.length;
+  return pairs.every(({ isValid }) => isValid) && hasUniqueIds && hasUniqueAddresses ? peers : undefined;
 }
 
 function parseJoin(value: string): string | undefined {
@@ -142,7 +143,6 @@ export type ClusterSettings = ValuesOf<typeof clusterSettings>;
 /** Checks the cluster settings that require or exclude each other. */
 export function validateClusterSettings(settings: ClusterSettings & { readonly nodeId: string }): void {
   const { nodeId, clusterPeers, clusterJoin, clusterRole, clusterSecrets, heartbeatMs, electionMs } = settings;
-  const bootstrapVariable = clusterPeers ? 'CLUSTER_PEERS' : clusterJoin !== null ? 'CLUSTER_JOIN' : undefined;
   if (clusterPeers && clusterJoin !== null)
     throw new InvalidSettingError(
       'CLUSTER_JOIN',
@@ -161,10 +161,11 @@ export function validateClusterSettings(settings: ClusterSettings & { readonly n
       '"learner" without CLUSTER_JOIN',
       'learner only when joining a cluster',
     );
-  if (bootstrapVariable !== undefined && clusterSecrets === null)
+  const hasPeers = Boolean(clusterPeers) || clusterJoin !== null;
+  if (hasPeers && clusterSecrets === null)
     throw new InvalidSettingError(
       'CLUSTER_SECRET',
-      `no value, but ${bootstrapVariable} is set`,
+      `no value, but ${clusterPeers ? 'CLUSTER_PEERS' : 'CLUSTER_JOIN'} is set`,
       clusterSettings.clusterSecrets.expected,
     );
   if (electionMs < 3 * heartbeatMs)

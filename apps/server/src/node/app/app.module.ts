@@ -19,6 +19,7 @@ import { ConsoleModule } from '../../access/console/console.module';
 import { ConfigsModule } from '../../content/configs/configs.module';
 import { ConsensusModule } from '../../storage/consensus/consensus.module';
 import type { ConsensusOptions } from '../../storage/consensus/consensus.options';
+import type { Rejected } from '../../common/problems/rejected';
 import { isDueToLogTime } from '../../common/problems/released-messages';
 import { describeLogTimeLead } from '../../storage/consensus/log/log-time-lead';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -73,6 +74,12 @@ const remainingModules = [
   SsoSignInModule,
 ];
 
+/** Describes a fault of this node that explains the rejection: a wrong clock or a full disk. Undefined if there is none. */
+function describeNodeFault(node: ConsensusNode, rejection: Rejected, status: number): string | undefined {
+  if (isDueToLogTime(rejection.message)) return describeLogTimeLead(node.clock.aheadMs);
+  return status >= 503 && node.isDatabaseDiskFull ? diskFullMessage : undefined;
+}
+
 /** The composition root: all modules, plus the global filter, guard and interceptor. */
 @Module({})
 export class AppModule implements OnModuleDestroy {
@@ -106,10 +113,9 @@ export class AppModule implements OnModuleDestroy {
         {
           provide: APP_FILTER,
           useFactory: (logger: PinoLogger, node: ConsensusNode) =>
-            new ProblemDetailsFilter(logger, describeDatabaseFailure, (rejection, status) => {
-              if (isDueToLogTime(rejection.message)) return describeLogTimeLead(node.clock.aheadMs);
-              return status >= 503 && node.isDatabaseDiskFull ? diskFullMessage : undefined;
-            }),
+            new ProblemDetailsFilter(logger, describeDatabaseFailure, (rejection, status) =>
+              describeNodeFault(node, rejection, status),
+            ),
           inject: [PinoLogger, ConsensusNode],
         },
         { provide: APP_GUARD, useClass: AccessGuard },

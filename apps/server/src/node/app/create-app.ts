@@ -60,10 +60,24 @@ export async function createApp(options: AppOptions): Promise<NestExpressApplica
   for (const warning of options.settings.warnings) logger.warn(warning);
   configureApp(app, options, logger);
   const server = app.getHttpServer() as Server;
-  // Express is the only request listener at this point. Each handler below wraps the previous one, so a request passes
-  // through the address limit, the fast read path and the fast watch path before it reaches Express.
+  // Express is the only request listener at this point.
   const [express] = server.listeners('request') as [RequestListener];
   await setUpTracing(options, app.get(Circuits, { strict: false }), logger);
+  wrapExpressListener(app, server, express);
+  handleUnreadableRequests(server, logger);
+  tolerateAcceptErrors(server, logger);
+  if (terminatesTls(options.settings)) {
+    closeOnTlsError(server);
+    app.get(Certificates, { strict: false }).api?.onChange((pair) => setCertificate(server, pair));
+  }
+  return app;
+}
+
+/**
+ * Replaces Express as the server's request listener. Each handler wraps the previous one, so a request passes through
+ * the address limit, the fast read path and the fast watch path before it reaches Express. Set up tracing first.
+ */
+function wrapExpressListener(app: NestExpressApplication, server: Server, express: RequestListener): void {
   const requests = OpenRequests.of(server).letHandlersReportEnd();
   const readiness = app.get(Readiness);
   readiness.onChange(() => requests.setDraining(readiness.isDraining));
@@ -72,13 +86,6 @@ export async function createApp(options: AppOptions): Promise<NestExpressApplica
   const reads = app.get(FastReads, { strict: false }).wrap(watches, slowReaderTimeoutMs, requests);
   const handler = app.get(AddressLimit, { strict: false }).before(reads, routes);
   server.off('request', express).on('request', tracing()?.requests(handler) ?? handler);
-  handleUnreadableRequests(server, logger);
-  tolerateAcceptErrors(server, logger);
-  if (terminatesTls(options.settings)) {
-    closeOnTlsError(server);
-    app.get(Certificates, { strict: false }).api?.onChange((pair) => setCertificate(server, pair));
-  }
-  return app;
 }
 
 /** Loads the tracing code only if an endpoint is configured. */

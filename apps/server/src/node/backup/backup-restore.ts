@@ -90,14 +90,14 @@ export class BackupRestore {
     }
   }
 
-  async #replace({ backup, newLog, install }: VerifiedBackup, logFields: object): Promise<RestoredDto> {
+  async #replace({ header, newLog, install }: VerifiedBackup, logFields: object): Promise<RestoredDto> {
     const restored = await this.node.restart('A backup is being restored.', async (engine, dataSource) => {
       // Check again now that writes have stopped: the state may have changed while the body was being read.
       this.#requireEmpty();
       const { appliedIndex } = this.consensus;
       return engine.replace(dataSource, newLog, appliedIndex, () => install(dataSource, this.registry));
     });
-    const { clusterId, nodeId, index, takenAt } = backup;
+    const { clusterId, nodeId, index, takenAt } = header;
     this.logger.warn({ ...logFields, restored, from: { clusterId, nodeId, index, takenAt } }, 'backup restored');
     return restored;
   }

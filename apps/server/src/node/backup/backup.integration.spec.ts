@@ -77,8 +77,8 @@ describe('backup and restore', () => {
   });
 
   it('restores the same rows, history and state hash into another cluster, far above the old indexes', async () => {
-    const { backup, snapshot } = await unpack(gzipLines(lines));
-    expect(backup).toMatchObject({ clusterId: 'cluster', nodeId: 'node-1', index: source.index });
+    const { header, snapshot } = await unpack(gzipLines(lines));
+    expect(header).toMatchObject({ clusterId: 'cluster', nodeId: 'node-1', index: source.index });
     expect(snapshot.index).toBe(startIndexOf(owner.clusterId, source.index));
     const target = await PersistedNode.boot(await openDataSource());
     target.change({ put: [['projects', aProjectRow('project-2')]] });
@@ -93,7 +93,7 @@ describe('backup and restore', () => {
       { index, membership },
       { newOwner: owner },
     );
-    expect(machine.hash).toBe(backup.stateHash);
+    expect(machine.hash).toBe(header.stateHash);
     expect(machine.hash).toBe(source.machine.hash);
     expect(await databaseRows(target.dataSource)).toEqual(await databaseRows(source.dataSource));
     const { command_outcomes: window, ...history } = await databaseRows(target.dataSource, 'history');

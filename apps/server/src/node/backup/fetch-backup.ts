@@ -51,6 +51,7 @@ export async function fetchBackup(
   await validateOutputPath(request, file);
   const attempts = request.urls.map((url): Attempt => ({ url, isStale: false }));
   const failures: string[] = [];
+  // The loop also visits the stale attempts that it appends.
   for (const attempt of attempts) {
     try {
       const body = await openBackup(attempt, request.credentials);

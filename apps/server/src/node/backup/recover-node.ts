@@ -20,12 +20,12 @@ export interface Recovery {
   readonly identity: NodeIdentity;
   /** The position up to which the database is written. Later entries are only in the log. */
   readonly stored: StatePosition;
-  /** The index, term and time (`lastAt`) of the last log entry. */
+  /** The index, term and time of the last log entry. */
   readonly lastIndex: number;
   readonly lastTerm: number;
+  readonly lastAt: string;
   /** The node's current Raft term. */
   readonly term: number;
-  readonly lastAt: string;
   /** The other members, each with its `cluster_members` row if there is one. */
   readonly otherMembers: readonly { readonly nodeId: string; readonly row: ClusterMemberEntity | undefined }[];
 }

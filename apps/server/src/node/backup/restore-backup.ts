@@ -27,7 +27,7 @@ import type { RestoredDto } from './backup.dto';
 
 /** A fully verified backup that is ready to be installed. */
 export interface VerifiedBackup {
-  readonly backup: BackupHeader;
+  readonly header: BackupHeader;
   readonly rows: number;
   /** The initial contents of the new log. */
   readonly newLog: LogContinuation;
@@ -51,6 +51,19 @@ export interface RestoringNode {
   readonly appliedIndex?: number;
   /** True if the tables belong to all replicas rather than to one node. */
   readonly sharesDatabase?: boolean;
+}
+
+/** The inputs, besides the backup itself, that `VerifiedBackup.install` needs. */
+interface InstallPlan {
+  /** The log of the new single-node cluster. */
+  readonly initialLog: InitialLog;
+  /** The identity that the database records as its owner. */
+  readonly newOwner: NodeIdentity;
+  /** The directory that holds the unpacked snapshot. */
+  readonly directory: string;
+  /** The warning from `checkKeys`, which is reported with the result. */
+  readonly keyWarning: string | undefined;
+  readonly peppers: readonly NamedSecret[];
 }
 
 /**
@@ -78,26 +91,32 @@ export async function withBackup<Result>(
     const initialLog = singleNodeLog(nodeId);
     const { clusterId } = initialLog.identity;
     const unpacked = await unpackBackup(source, registry, { directory, clusterId, minIndex: appliedIndex });
-    const { clusterVersion } = unpacked.backup;
-    if (clusterVersion > newestClusterVersion) {
-      const supported = `but this build supports up to ${newestClusterVersion}`;
-      throw new InvalidBackupError(
-        `the backup requires cluster version ${clusterVersion}, ${supported}: restore it with a newer build`,
-      );
-    }
+    requireSupportedVersion(unpacked.header);
     requireFitsInMemory(unpacked, budgetBytes);
     const keyWarning = await checkKeys(unpacked, keyring, withoutSecrets);
-    const owner = sharesDatabase ? sharedOwner(clusterId) : initialLog.identity;
+    const newOwner = sharesDatabase ? sharedOwner(clusterId) : initialLog.identity;
     // oxlint-disable-next-line react/rules-of-hooks -- `use` is the caller's callback, not a React hook.
-    return await use(toVerifiedBackup(unpacked, initialLog, owner, directory, { keyWarning, peppers }));
+    return await use(toVerifiedBackup(unpacked, { initialLog, newOwner, directory, keyWarning, peppers }));
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
 }
 
-/** Makes the new cluster stop the nodes of the backup's cluster, and of those that it replaced. Call it before `install`. */
-export function replaceClusterOf({ backup, newLog }: VerifiedBackup, files: ReplacementFiles): void {
-  files.recordReplacedClusters(newLog.identity.clusterId, [backup.clusterId, ...(backup.replacedClusterIds ?? [])]);
+/**
+ * Makes the new cluster stop the nodes of the backup's cluster, and the nodes of every cluster that the backup's cluster
+ * had replaced. Call this before `install`.
+ */
+export function replaceClusterOf({ header, newLog }: VerifiedBackup, files: ReplacementFiles): void {
+  files.recordReplacedClusters(newLog.identity.clusterId, [header.clusterId, ...(header.replacedClusterIds ?? [])]);
+}
+
+function requireSupportedVersion({ clusterVersion }: BackupHeader): void {
+  if (clusterVersion > newestClusterVersion) {
+    const supported = `but this build supports up to ${newestClusterVersion}`;
+    throw new InvalidBackupError(
+      `the backup requires cluster version ${clusterVersion}, ${supported}: restore it with a newer build`,
+    );
+  }
 }
 
 function requireFitsInMemory({ stateBytes }: UnpackedBackup, budgetBytes: number): void {
@@ -109,36 +128,39 @@ function requireFitsInMemory({ stateBytes }: UnpackedBackup, budgetBytes: number
   );
 }
 
-function describeMissingPeppers(state: StateView, peppers: readonly NamedSecret[]): readonly string[] {
-  const kids = [...state.of(users).all()].flatMap(({ passwordHash }) => missingPepperOf(passwordHash, peppers) ?? []);
-  return [...new Set(kids)].map(
-    (kid) =>
-      `PASSWORD_PEPPERS lacks the key "${kid}". Users whose passwords need it cannot log in until the node starts with it.`,
+function missingPepperWarnings(state: StateView, peppers: readonly NamedSecret[]): readonly string[] {
+  const keyNames = [...state.of(users).all()].flatMap(
+    ({ passwordHash }) => missingPepperOf(passwordHash, peppers) ?? [],
+  );
+  return [...new Set(keyNames)].map(
+    (keyName) =>
+      `PASSWORD_PEPPERS lacks the key "${keyName}". Users whose passwords need it cannot log in until the node starts with it.`,
   );
 }
 
-const describeRollouts = (state: StateView): readonly string[] =>
+/** Returns one warning for each rollout that was running or scheduled when the backup was taken. */
+const rolloutWarnings = (state: StateView): readonly string[] =>
   [...state.of(changeRequests).all()].flatMap(({ id, title, stages, publishAt }) => {
     const rollout = `The rollout ${JSON.stringify(title)}`;
     if (activeRolloutOf(state, id))
       return `${rollout} was in progress at the time of the backup, and the restore halts it. If you still want the change, run: cg rollout start ${id}`;
+    // A change request with stages is a rollout. It has a timer from when it is scheduled until it starts.
     const [timer] = state.of(changeRequestTimers).list('byRequest', [id]);
-    return stages && timer
+    const isScheduledRollout = Boolean(stages) && timer !== undefined;
+    return isScheduledRollout
       ? `${rollout} is scheduled for ${publishAt}, and can start even if it was halted after the backup. To cancel it, run: cg withdraw ${id}`
       : [];
   });
 
 function toVerifiedBackup(
-  { backup, snapshot, rows }: UnpackedBackup,
-  { identity, configuration }: InitialLog,
-  newOwner: NodeIdentity,
-  directory: string,
-  { keyWarning, peppers }: Pick<RestoringNode, 'peppers'> & { readonly keyWarning: string | undefined },
+  { header, snapshot, rows }: UnpackedBackup,
+  { initialLog, newOwner, directory, keyWarning, peppers }: InstallPlan,
 ): VerifiedBackup {
+  const { identity, configuration } = initialLog;
   const { index, term } = snapshot;
-  const succession = { clusterId: backup.clusterId, succession: 'restored', lastIndex: backup.index } as const;
+  const succession = { clusterId: header.clusterId, succession: 'restored', lastIndex: header.index } as const;
   return {
-    backup,
+    header,
     rows,
     newLog: { identity, configuration, after: { index, term }, entries: [firstEntry(snapshot, succession)] },
     install: async (dataSource, registry) => {
@@ -150,9 +172,9 @@ function toVerifiedBackup(
       });
       const warnings = [
         keyWarning,
-        describeLogTimeLead(backup.lastAtMs - Date.now()),
-        ...describeMissingPeppers(machine.state, peppers),
-        ...describeRollouts(machine.state),
+        describeLogTimeLead(header.lastAtMs - Date.now()),
+        ...missingPepperWarnings(machine.state, peppers),
+        ...rolloutWarnings(machine.state),
       ].filter((warning) => warning !== undefined);
       return { index, stateHash: machine.hash, rows, clusterId: identity.clusterId, warnings };
     },

@@ -74,7 +74,7 @@ export class StoppedNode {
 
   /**
    * Returns the state after applying the whole log, committed or not, on top of the database, plus the database's
-   * position.
+   * position. An entry for which `shouldKeep` returns false is applied as an empty entry, so indexes stay the same.
    */
   async state(shouldKeep: (entry: CommittedEntry) => boolean = () => true): Promise<StoppedState> {
     const { log } = this;
@@ -93,12 +93,13 @@ export class StoppedNode {
 
   /** Returns the members as of the last log entry. */
   membersOf(machine: StateMachine): readonly string[] {
+    // The machine's membership is empty until an entry sets it. The log then still has the initial one.
     const membershipJson = machine.membership === '' ? this.log?.membership : machine.membership;
     const { voters = [], learners = [], outgoing = [] } = JSON.parse(membershipJson || '{}') as Partial<Membership>;
     return [...new Set([...voters, ...outgoing, ...learners])];
   }
 
-  /** Replaces the node's log and database contents. */
+  /** Replaces the node's log and database contents. It releases the old log's lock, so `log` is undefined afterwards. */
   async replace<Result>(newLog: LogContinuation, changeDatabase: () => Promise<Result>): Promise<Result> {
     return swapLog(this.logDirectory, newLog, async () => {
       const result = await changeDatabase();

@@ -31,11 +31,11 @@ type Sink = (kind: TableKind, text: string) => Promise<unknown>;
 export type KnownTables = Pick<CommandRegistry, 'tables' | 'encryptedColumns'>;
 
 export interface UnpackedBackup {
-  readonly backup: BackupHeader;
+  readonly header: BackupHeader;
   /** The header of the snapshot that is built from the backup. */
   readonly snapshot: SnapshotHeader;
   readonly rows: number;
-  /** The memory that its current rows take once they are loaded. */
+  /** The memory that the backup's current rows take once they are loaded. */
   readonly stateBytes: number;
   /** The rows that have an encrypted value, by column. */
   readonly encryptedRows: ReadonlyMap<EncryptedColumn, readonly object[]>;
@@ -96,13 +96,16 @@ function toBackupError(error: unknown): unknown {
   return error;
 }
 
-/** Verifies a backup line by line, and converts it to the two files of a snapshot. */
+/**
+ * Verifies a backup line by line, and converts it to the two files of a snapshot. Each line is JSON: first the header,
+ * then one line for each row, and last a footer with the row count and a checksum of all earlier lines.
+ */
 class Unpacker {
   readonly #tables: ReadonlyMap<string, TableDefinition<object, string>>;
   readonly #encryptedRows: ReadonlyMap<EncryptedColumn, object[]>;
   readonly #hash = createHash('sha256');
   readonly #buffers: Record<TableKind, string> = { current: '', history: '' };
-  #backup: BackupHeader | undefined;
+  #header: BackupHeader | undefined;
   #snapshot: SnapshotHeader | undefined;
   #footer: BackupFooter | undefined;
   #rows = 0;
@@ -122,27 +125,27 @@ class Unpacker {
   async readLine(line: string): Promise<void> {
     if (this.#footer) throw new InvalidBackupError('the backup has data after its footer');
     const value = JSON.parse(line) as Partial<BackupHeader & BackupFooter & SnapshotRow>;
-    if (!this.#backup) this.#readHeader(value as BackupHeader);
+    if (!this.#header) this.#readHeader(value as BackupHeader);
     else if (value.end) this.#footer = value as BackupFooter;
     else await this.#readRow(value as SnapshotRow, line);
     if (!this.#footer) this.#hash.update(`${line}\n`);
   }
 
   async end(): Promise<UnpackedBackup> {
-    const [backup, snapshot, footer] = [this.#backup, this.#snapshot, this.#footer];
-    if (!backup || !snapshot) throw new InvalidBackupError('the backup is empty');
+    const [header, snapshot, footer] = [this.#header, this.#snapshot, this.#footer];
+    if (!header || !snapshot) throw new InvalidBackupError('the backup is empty');
     if (!footer)
       throw new InvalidBackupError(`the backup is truncated after ${this.#rows} rows: the footer is missing`);
     if (footer.rows !== this.#rows)
       throw new InvalidBackupError(`the backup has ${this.#rows} rows instead of ${footer.rows}`);
     if (footer.sha256 !== this.#hash.digest('hex'))
       throw new InvalidBackupError("the backup's checksum does not match");
-    if (this.#auditHead.hash !== backup.auditHead.hash) {
+    if (this.#auditHead.hash !== header.auditHead.hash) {
       throw new InvalidBackupError("the backup's audit records do not match its audit head");
     }
     await this.#flush('current', 0);
     await this.#flush('history', 0);
-    return { backup, snapshot, rows: footer.rows, stateBytes: this.#stateBytes, encryptedRows: this.#encryptedRows };
+    return { header, snapshot, rows: footer.rows, stateBytes: this.#stateBytes, encryptedRows: this.#encryptedRows };
   }
 
   #readHeader(header: BackupHeader): void {
@@ -150,7 +153,7 @@ class Unpacker {
     if (kind !== 'config-guardian-backup') throw new InvalidBackupError('this is not a Config Guardian backup');
     if (format !== 1)
       throw new InvalidBackupError(`the backup has format ${String(format)}, but this release supports only format 1`);
-    this.#backup = header;
+    this.#header = header;
     const { term, lastAtMs, auditHead, clusterVersion, rowHash } = header;
     const index = startIndexOf(this.clusterId, Math.max(header.index, this.minIndex));
     this.#snapshot = { format: 1, index, term, lastAtMs, auditHead, clusterVersion, rowHash };

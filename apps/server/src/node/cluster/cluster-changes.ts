@@ -35,6 +35,9 @@ const linearizable = { level: 'linearizable' } as const;
 /**
  * Changes membership and leadership. Each change is committed to the log, and the caller then waits for it to take
  * effect.
+ *
+ * A retried request, for which `findRepeated` finds the earlier result, skips the checks: its change is already
+ * committed, so it only waits. A Raft configuration with `outgoing` voters is a membership change that is in progress.
  */
 @Injectable()
 export class ClusterChanges {
@@ -109,9 +112,12 @@ export class ClusterChanges {
       await this.consensus.execute(transferLeadership, { to: isShared ? null : to }, context);
       if (isShared) await this.replicas.transferLease(to);
     }
-    return this.#waitUntilEffective(context, `${to ?? 'another node'} is not the leader yet`, (status) =>
-      to === null ? isRepeated || (status.leaderId !== null && status.term > term) : status.leaderId === to,
-    );
+    const isTransferred = (status: LogStatus): boolean => {
+      if (to !== null) return status.leaderId === to;
+      // Without a target, the leader of any later term counts. A retry does not know the term of its first attempt.
+      return isRepeated || (status.leaderId !== null && status.term > term);
+    };
+    return this.#waitUntilEffective(context, `${to ?? 'another node'} is not the leader yet`, isTransferred);
   }
 
   #requireRaftCluster(): void {
@@ -210,8 +216,8 @@ export class ClusterChanges {
   async #findLiveNodes(): Promise<readonly string[]> {
     const activePeers = (await this.#fetchProgress()).filter(({ isActive }) => isActive);
     const { members } = this.consensus.status();
-    const liveNodeIds = members.filter(({ member }) => activePeers.some((peer) => peer.member === member));
-    return liveNodeIds.map(({ nodeId }) => nodeId);
+    const liveMembers = members.filter(({ member }) => activePeers.some((peer) => peer.member === member));
+    return liveMembers.map(({ nodeId }) => nodeId);
   }
 
   async #waitUntilEffective(

@@ -23,7 +23,10 @@ const pollIntervalMs = 500;
 /** How long a node without a leader tries one set of addresses. Long enough for several connection attempts. */
 const addressTrialMs = 4_000;
 
-/** Keeps the transport's peer addresses up to date, using every source that this node has. */
+/**
+ * Keeps the transport's peer addresses up to date, from the member rows, the peers' handshakes and CLUSTER_PEERS. It
+ * also announces members that cannot announce themselves. An announcement records a member in `cluster_members`.
+ */
 @Injectable()
 export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
   readonly #reportedIdentities = new Map<string, PeerIdentity>();
@@ -71,9 +74,11 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
   async ensureRecorded(nodeId: string): Promise<void> {
     const logMember = this.consensus.status().members.find((member) => member.nodeId === nodeId);
     if (!logMember || this.consensus.state.of(clusterMembers).get(nodeId)) return;
+    // A member ID consists of the node ID and the incarnation, which identifies the node's disk.
+    const incarnation = logMember.member.slice(memberId(nodeId, '').length);
     await this.#announceFor({
       nodeId,
-      incarnation: logMember.member.slice(memberId(nodeId, '').length),
+      incarnation,
       raftAddress: this.settings.clusterPeers?.get(nodeId) ?? '',
       apiAddress: '',
       version: '',
@@ -82,8 +87,9 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   /**
-   * Announces every member that is not yet recorded as supporting the floor. This is safe for an absent one: it can only
-   * return with a build that supports the floor, because the handshake refuses any other.
+   * Announces every member that is not yet recorded as supporting `clusterVersionFloor`, the lowest cluster version at
+   * which this build serves. This is safe for a member that is down: it can only return with a build that supports that
+   * version, because the handshake rejects any other.
    */
   async recordAllAtFloor(): Promise<void> {
     for (const { nodeId } of this.consensus.status().members) await this.ensureRecorded(nodeId);

@@ -75,7 +75,8 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
     const { nodeId, incarnation } = this.network.identity;
     const ownMemberId = memberId(nodeId, incarnation);
     const others = members.filter(({ member }) => member !== ownMemberId);
-    if (others.length === members.length) return 'agreed';
+    const isMember = others.length < members.length;
+    if (!isMember) return 'agreed';
     const peerHashes = new Map<string, CheckpointHashes>();
     await Promise.all(
       others.map(async (other) => {

@@ -29,7 +29,12 @@ const diagnosisTimeoutMs = checkTimeoutMs / 2;
 /** The log and PostgreSQL each allocate 16 MiB at a time, and PostgreSQL may allocate several segments. */
 const minFreeBytes = 64 * 1024 ** 2;
 
-/** Runs the readiness checks for `/ready`. */
+/**
+ * Runs the readiness checks for `/ready`. Each check returns its detail text, or throws `UnavailableError`.
+ *
+ * A node's state is confirmed when the leader or the shared database has shown that the state includes every
+ * acknowledged write (see `ReadBarrier`).
+ */
 @Injectable()
 export class HealthService {
   #databaseProbe: Promise<unknown> | undefined;

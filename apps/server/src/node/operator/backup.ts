@@ -42,7 +42,7 @@ async function downloadAndReport(options: BackupOptions): Promise<void> {
     overwrite: force,
     registry: createRegistry(),
   });
-  const { backup, rows, bytes, isStale, failures } = saved;
+  const { header, rows, bytes, isStale, failures } = saved;
   if (failures.length > 0) {
     const warning = isStale ? 'this backup may lack the latest writes' : 'not every node could provide a backup';
     printText(process.stderr, `Warning: ${warning}. ${failures.join('\n')}\n`);
@@ -50,9 +50,9 @@ async function downloadAndReport(options: BackupOptions): Promise<void> {
   const keys = await secureKeys(saved, settings.dataDir, options);
   printLines(
     `Saved and verified ${out}: ${rows} rows in ${bytes} bytes.`,
-    `  cluster     ${backup.clusterId}, from ${backup.nodeId} at ${backup.takenAt}`,
-    `  index       ${backup.index}`,
-    `  state hash  ${backup.stateHash}`,
+    `  cluster     ${header.clusterId}, from ${header.nodeId} at ${header.takenAt}`,
+    `  index       ${header.index}`,
+    `  state hash  ${header.stateHash}`,
     `  needs keys  ${keys}`,
   );
 }

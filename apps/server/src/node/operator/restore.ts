@@ -76,8 +76,8 @@ function installBackup(node: StoppedNode, { newLog, install }: VerifiedBackup): 
   return node.replace(newLog, () => install(node.dataSource, node.registry));
 }
 
-function printBackup({ backup, rows }: VerifiedBackup): void {
-  const { nodeId, clusterId, takenAt, release, index, stateHash } = backup;
+function printBackup({ header, rows }: VerifiedBackup): void {
+  const { nodeId, clusterId, takenAt, release, index, stateHash } = header;
   printLines(
     `Verified the backup: ${rows} rows at index ${index}, taken at ${takenAt}`,
     `by ${nodeId} of cluster ${clusterId} (release ${release}), state hash ${stateHash}.`,
@@ -87,11 +87,11 @@ function printBackup({ backup, rows }: VerifiedBackup): void {
 
 function printResult(
   { index, stateHash, clusterId, warnings }: RestoredDto,
-  { backup }: VerifiedBackup,
+  { header }: VerifiedBackup,
   nodeId: string,
   replacesCluster: boolean,
 ): void {
-  if (stateHash !== backup.stateHash)
+  if (stateHash !== header.stateHash)
     throw new Error(`the restored state has the hash ${stateHash}, which does not match the backup`);
   printLines(
     'Restored.',
@@ -100,8 +100,8 @@ function printResult(
     `  state hash  ${stateHash} (matches the backup)`,
     '',
     replacesCluster
-      ? `It replaces cluster ${backup.clusterId}, whose nodes stop serving when they reach it.`
-      : `It is a copy: without --replaces-cluster, any nodes of cluster ${backup.clusterId} keep serving.`,
+      ? `It replaces cluster ${header.clusterId}, whose nodes stop serving when they reach it.`
+      : `It is a copy: without --replaces-cluster, any nodes of cluster ${header.clusterId} keep serving.`,
     '',
     ...warnings.flatMap((warning) => [`Warning: ${warning}`, '']),
     'Next: start this node with the same variables. All users and passwords come from the backup.',

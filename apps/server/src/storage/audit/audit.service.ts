@@ -38,7 +38,7 @@ import { VisibleNames } from './sentences/visible-names';
 interface ProjectSelection {
   /** `[undefined]` for all projects. */
   readonly projectIds: readonly (string | undefined)[];
-  /** Set if the projects are productions, and the changes of access to them are requested too. */
+  /** Set if the projects are production environments, and the records that change access to them are requested too. */
   readonly production?: ProductionScope;
 }
 
@@ -47,6 +47,10 @@ interface SearchScope extends ProjectSelection {
   readonly actorIds: readonly string[] | undefined;
 }
 
+/**
+ * Lists the audit log. System administrators and audit tokens may read the whole log, including the names of deleted
+ * projects and users. Other callers read only the records of projects that they administer.
+ */
 @Injectable()
 export class AuditService {
   readonly #knownProjects: KnownProjectsCache;
@@ -66,7 +70,7 @@ export class AuditService {
     // Read the index first, so that the known projects include every project that the records can name.
     const newestIndex = Math.min(maxIndexForCursor(query.cursor), this.consensus.appliedIndex);
     const actorIds = this.#actorIdsOf(query.actorId, context);
-    const known = this.#canRead(undefined, context) ? await this.#knownProjects.get(context.deadline) : undefined;
+    const known = this.#canReadWholeLog(context) ? await this.#knownProjects.get(context.deadline) : undefined;
     const scope: SearchScope = { actorIds, ...this.#projectsOf(query, known, context) };
     const { projectIds } = scope;
     requireKnownCommand(query.command, this.registry.commands);
@@ -77,6 +81,7 @@ export class AuditService {
       const range = await findIndexRange(transaction.getRepository(AuditRecordEntity), query, newestIndex);
       const stored = range ? await this.#find(transaction, query, scope, range, context) : [];
       const records = await this.#hideOwnerDetails(transaction, stored, projectIds, context);
+      // A record without a project may belong to a changeset, which can change several projects.
       const indexes = records.flatMap(({ index, projectId }) => (projectId === null ? index : []));
       const { hashedHistory } = this.registry;
       const changedProjects = await hashedHistory?.findAffectedProjects(
@@ -111,20 +116,28 @@ export class AuditService {
     return { projectIds: [projectId, ...environmentIds.filter((id) => this.#canRead(id, context))] };
   }
 
-  /** A consumer's log includes the owner's changes of its copies. Only readers of the owner's log see them as stored. */
+  /**
+   * One project (the owner) can share a config with others (the consumers), which hold copies of it. A consumer's log
+   * includes the owner's changes to these copies. Such a record is rewritten for the consumer, unless the reader may also
+   * read the owner's log.
+   */
   async #hideOwnerDetails(
     transaction: EntityManager,
     records: readonly AuditRecordEntity[],
     projectIds: SearchScope['projectIds'],
     reader: RequestContext,
   ): Promise<readonly AuditRecordEntity[]> {
-    if (records.length === 0 || this.#canRead(undefined, reader)) return records;
+    if (records.length === 0 || this.#canReadWholeLog(reader)) return records;
     const consumerIds = projectIds.filter((id) => id !== undefined);
     const indexes = records.map(({ index }) => index);
     const copies = await this.configs.copyRevisionsAt(transaction, consumerIds, indexes);
     const hiddenCopies = copies.filter(({ sourceProjectId }) => !this.#canRead(sourceProjectId, reader));
     const copiesByIndex = groupBy(hiddenCopies, ({ index }) => index);
     return records.map((record) => toConsumerRecord(record, copiesByIndex.get(record.index) ?? []));
+  }
+
+  #canReadWholeLog(context: RequestContext): boolean {
+    return this.#canRead(undefined, context);
   }
 
   /** If `projectId` is undefined, checks whether the caller may read the whole audit log. */
@@ -145,7 +158,7 @@ export class AuditService {
     const ids = this.registry.actors.idsOf(this.consensus.state, actor);
     // Only system administrators may learn which addresses have accounts. For other callers, an unknown address just
     // matches no records.
-    if (ids.length > 0 || !this.#canRead(undefined, context)) return ids;
+    if (ids.length > 0 || !this.#canReadWholeLog(context)) return ids;
     const message = "does not match any user's email address; for an erased user, pass the user ID";
     return reject('validation-failed', { errors: [{ parameter: 'actorId', message }] });
   }
@@ -185,7 +198,7 @@ function selectProjects(query: AuditQuery, known: KnownProjects): ProjectSelecti
   const { directory, sharingPairs, allProductions } = known;
   if (query.project === undefined) return { projectIds: allProductions.productionIds, production: allProductions };
   const projectIds = directory.select(query);
-  // Changes of access are not records of a config.
+  // A search for one config leaves out the records that change access.
   if (!query.production || query.configKey !== undefined) return { projectIds };
   return { projectIds, production: toProductionScope(projectIds, sharingPairs, directory) };
 }

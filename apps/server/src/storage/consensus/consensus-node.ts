@@ -46,7 +46,15 @@ export const belowFloorReason = `The node is waiting for a leader to raise the c
 
 const noop = (): void => undefined;
 
-/** Connects the log, the state machine and the persister, and starts and stops them in the right order. */
+/**
+ * Connects the log, the state machine and the persister, and starts and stops them in the right order.
+ *
+ * `#run` opens all three, and runs again after a reload or a restore. `#startup` is always the latest such attempt. The
+ * log then calls `apply` with committed entries.
+ *
+ * The floor (`clusterVersionFloor`) is the lowest cluster version at which this build serves. Below it, the node applies
+ * its log but stays unready until a leader has raised the version.
+ */
 @Injectable()
 export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBootstrap, OnModuleDestroy {
   /** The applied index, for callers that wait until it reaches a value. */
@@ -67,7 +75,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
   #startup: Promise<void> | undefined;
   /** Set while a replica is reloading its state, to the reason for the reload. */
   #reloadReason: string | undefined;
-  /** True if startup is complete, except that the state is below the floor. */
+  /** True from the end of startup until the node becomes ready, which it does once the state is at the floor. */
   #isWaitingForFloor = false;
 
   constructor(
@@ -126,6 +134,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     return this.machine.position.index;
   }
 
+  /** The last entry that this node applied and a failover of the shared database then lost, or 0. */
   get lastLostIndex(): number {
     return this.#lostIndexes.lastLostIndex;
   }
@@ -158,7 +167,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
   async onModuleDestroy(): Promise<void> {
     this.#stopController.abort();
     await Promise.race([this.#startup?.catch(() => undefined), delay(startupGraceMs, undefined, { ref: false })]);
-    await this.#pause();
+    await this.#stopLogAndPersister();
     await this.network.stop();
     await this.database.stop();
   }
@@ -194,7 +203,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     await log.start(this);
     onStarted();
     signal.throwIfAborted();
-    await this.#serve(log, barrier);
+    await this.#startServing(log, barrier);
     const status = this.isBelowFloor ? belowFloorReason : 'node is ready to serve';
     this.logger.info({ appliedIndex: this.applied.value, ...log.identity }, status);
   }
@@ -216,7 +225,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     const previousStart = this.#startup;
     this.#startup = (async () => {
       await previousStart?.catch(noop);
-      await this.#pause();
+      await this.#stopLogAndPersister();
       this.#reloadReason = undefined;
       await this.#run(this.database.dataSource, this.#stopController.signal);
     })();
@@ -224,12 +233,12 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
   }
 
   /** Stops everything that uses the log or the state. */
-  async #pause(): Promise<void> {
+  async #stopLogAndPersister(): Promise<void> {
     await this.#stopLog();
     await this.#components?.state.persister.stop();
   }
 
-  /** A startup in progress would otherwise start the log and the leader's tasks afterwards. */
+  /** Waits for a startup in progress, which would otherwise start the log and the leader's tasks after they were stopped. */
   async #stopLogAfterStartup(): Promise<void> {
     await this.#startup?.catch(noop);
     await this.#stopLog();
@@ -252,7 +261,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
   ): Promise<Result> {
     const { dataSource } = this.database;
     this.readiness.wait(reason);
-    await this.#pause();
+    await this.#stopLogAndPersister();
     const changeResult = change(this.#engine, dataSource);
     const changeSettled = changeResult.then(noop, noop);
     this.#startup = changeSettled.then(() => this.#run(dataSource, this.#stopController.signal));
@@ -269,10 +278,11 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     this.clock.follow(this.machine.position.lastAtMs);
     this.events.emitReplaced(appliedIndex);
     this.logger.info({ appliedIndex }, 'state replaced by a snapshot from the leader');
-    this.#openAtFloor();
+    this.#becomeReadyIfAtFloor();
   }
 
-  async #serve(log: ReplicatedLog<AppliedEntry>, barrier: ReadBarrier): Promise<void> {
+  /** Starts the leader's tasks and the periodic confirmation of the state, and makes the node ready. */
+  async #startServing(log: ReplicatedLog<AppliedEntry>, barrier: ReadBarrier): Promise<void> {
     const { members } = log.status();
     const isSingleNode = members.length === 1;
     if (!isSingleNode && !this.network.hasPeers)
@@ -301,13 +311,13 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     }
     if (this.isBelowFloor) this.readiness.wait(belowFloorReason);
     this.#isWaitingForFloor = true;
-    this.#openAtFloor();
+    this.#becomeReadyIfAtFloor();
     this.#confirmTimer = setInterval(() => void this.#confirm(barrier), confirmIntervalMs);
     this.#confirmTimer.unref();
     if (!isSingleNode) void startTasks();
   }
 
-  #openAtFloor(): void {
+  #becomeReadyIfAtFloor(): void {
     if (!this.#isWaitingForFloor || this.isBelowFloor) return;
     this.#isWaitingForFloor = false;
     this.readiness.open();
@@ -329,6 +339,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     this.machine.prepare(entry);
   }
 
+  /** Applies as many entries as fit into one time slice, so the result can be shorter than `committed`. */
   apply(committed: readonly CommittedEntry[]): readonly AppliedEntry[] {
     const { state, log } = this.#runningComponents;
     const isLeader = (): boolean => log.status().role === 'leader';
@@ -342,7 +353,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     this.applied.raise(state.appliedIndex);
     const lastEntry = entries.at(-1);
     if (lastEntry) this.clock.follow(lastEntry.at);
-    this.#openAtFloor();
+    this.#becomeReadyIfAtFloor();
     return results;
   }
 

@@ -134,7 +134,10 @@ export class ConsensusService {
     return this.node.isLostIndex(index);
   }
 
-  /** Like `isForeignIndex`, but false for an index that is ahead of this node, which only a quorum can judge. */
+  /**
+   * The synchronous part of `isForeignIndex`. Returns false for an index that is ahead of this node, because only a quorum
+   * can tell whether this cluster has reached it.
+   */
   isPastForeignIndex(index: number): boolean {
     return this.node.issuedIndexes.describeForeignIndex(index) !== undefined;
   }
@@ -254,7 +257,10 @@ export class ConsensusService {
     return this.#propose<Result>(envelope, Deadline.after(timeoutMs), { isBudgeted: false });
   }
 
-  /** Leader tasks and requests already wait for the floor. This also stops timers and requests from peers. */
+  /**
+   * Rejects while the cluster version is below `clusterVersionFloor`. Leader tasks and HTTP requests already wait for that
+   * version, so this check is for commands that timers or peers cause.
+   */
   #requireFloor({ isAllowedBelowFloor }: Pick<CommandDefinition, 'isAllowedBelowFloor'>): void {
     if (this.node.isBelowFloor && !isAllowedBelowFloor)
       reject('not-ready', { detail: belowFloorReason, retryAfterSeconds: 1 });
@@ -278,6 +284,7 @@ export class ConsensusService {
       throw new Error(`the command would write a value that the database cannot store: ${unstorableReason}`);
     using _reservation = this.budget.reserve(isBudgeted ? growthOf(changes) : 0, { isRollback });
     const encoded = encode(envelope);
+    // The deadline counts proposed and rejected commands, so that an error can say whether the request may have written.
     deadline.markProposed();
     const data = encoded instanceof Uint8Array ? encoded : await encoded;
     const proposal = this.node.log.propose(data, { deadlineMs: deadline.endsAt });
@@ -303,7 +310,9 @@ export class ConsensusService {
   ): { index: number; result: Pick<AppliedEntry, 'outcome' | 'duplicate'> } {
     const stored = this.node.machine.window.find(id);
     if (stored?.fingerprint !== fingerprint) throw error;
-    return { index: stored.index, result: { outcome: stored.outcome, duplicate: fingerprint !== id } };
+    // Without an Idempotency-Key, the fingerprint is the command's ID.
+    const hasIdempotencyKey = fingerprint !== id;
+    return { index: stored.index, result: { outcome: stored.outcome, duplicate: hasIdempotencyKey } };
   }
 }
 

@@ -102,6 +102,7 @@ export class NodeState implements LogConsumer<AppliedEntry> {
       await this.#replacing;
       await this.#persister.waitForFlush(index);
     } catch (error) {
+      // A snapshot may have stopped the persister in the meantime. If so, wait for the new persister instead.
       if (!this.#replacing) throw error;
       await this.#replacing;
       await this.#persister.waitForFlush(index);

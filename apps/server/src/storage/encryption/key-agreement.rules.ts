@@ -1,3 +1,6 @@
+// Decides from the nodes' reports which key a node may encrypt with, and which nodes have the wrong keys. A key has a name
+// (`kid`) and a fingerprint of its value. It is "in use" if it decrypts a stored value. A node with the wrong keys is
+// "excluded": it must not serve traffic or encrypt.
 import { listNames } from '../../common/problems/list-names';
 import type { KeyId } from './node-keys';
 
@@ -78,8 +81,8 @@ export function exclusionReason(cluster: ClusterKeys, ownReport: KeyReport): str
   const distinctKeys = new Map(allKeys.map((key) => [`${key.kid}:${key.fingerprint}`, key]));
   const majorityKeys = [...distinctKeys.values()].filter((key) => isMajority(cluster, holdersOf(key)));
   // A typo in a key that is still being rolled out does not stop the node from serving.
-  const isServing = ownReport.undecryptable.length === 0 && majorityKeys.some((key) => hasKey(ownReport.keys, key));
-  const conflictingKey = isServing ? undefined : majorityKeys.find((key) => hasConflictingKey(ownReport, key));
+  const canServe = ownReport.undecryptable.length === 0 && majorityKeys.some((key) => hasKey(ownReport.keys, key));
+  const conflictingKey = canServe ? undefined : majorityKeys.find((key) => hasConflictingKey(ownReport, key));
   if (!conflictingKey) return undefined;
   return `Key "${conflictingKey.kid}" in SECRETS_KEYS has a different value on this node than on ${listNames(holdersOf(conflictingKey))}.`;
 }
@@ -91,31 +94,36 @@ export function exclusionReason(cluster: ClusterKeys, ownReport: KeyReport): str
  * - a key that is already in use, so that writes continue while a node is down, or
  * - if no key is in use yet, a key that a majority has and no responding node lacks.
  *
- * Excluded nodes are ignored in the last two cases. They do block a rotation, which is not urgent, and so do replicas
- * that left without the key.
+ * Excluded nodes are ignored in the last two cases. A rotation to a key that is not in use yet is not urgent, so it also
+ * waits for excluded nodes, and for replicas that left without the key.
  */
 export function chooseKey(cluster: ClusterKeys, ownReport: KeyReport): KeyChoice {
   const [preferred] = ownReport.keys;
   if (!preferred) return { refusal: noKeyMessage };
   const exclusion = exclusionReason(cluster, ownReport);
   if (exclusion !== undefined) return { refusal: `${exclusion} Use another node, and correct SECRETS_KEYS here.` };
-  const unresponsive = unresponsiveNodes(cluster);
-  const isSafe = (key: KeyId): boolean => {
-    const isRotation = ownReport.inUse.length > 0 && !hasKey(ownReport.inUse, key);
-    if (isRotation && departedWithout(cluster, key).length > 0) return false;
-    const reportsWithoutKey = [...cluster.reports.values()].filter(({ keys }) => !hasKey(keys, key));
-    if (reportsWithoutKey.length === 0 && unresponsive.length === 0) return true;
-    const servingWithoutKey = reportsWithoutKey.filter((other) => exclusionReason(cluster, other) === undefined);
-    // A node that lacks a key in use but reports no problem is still catching up, and will be excluded.
-    if (hasKey(ownReport.inUse, key)) return servingWithoutKey.every(({ undecryptable }) => undecryptable.length === 0);
-    if (ownReport.inUse.length > 0 || servingWithoutKey.length > 0) return false;
-    const holders = nodesWhere(cluster, ({ keys }) => hasKey(keys, key));
-    return isMajority(cluster, holders);
-  };
-  const key = ownReport.keys.find(isSafe);
+  const key = ownReport.keys.find((candidate) => isSafeToEncryptWith(cluster, ownReport, candidate));
   if (key) return { key };
   const reason = describeDifference(cluster, preferred) ?? describeUnconfirmed(cluster, preferred);
   return { refusal: `No key is safe to encrypt with. ${reason}` };
+}
+
+function isSafeToEncryptWith(cluster: ClusterKeys, ownReport: KeyReport, key: KeyId): boolean {
+  const isInUse = hasKey(ownReport.inUse, key);
+  const isRotation = ownReport.inUse.length > 0 && !isInUse;
+  if (isRotation && departedWithout(cluster, key).length > 0) return false;
+
+  const reportsWithoutKey = [...cluster.reports.values()].filter(({ keys }) => !hasKey(keys, key));
+  const isOnEveryNode = reportsWithoutKey.length === 0 && unresponsiveNodes(cluster).length === 0;
+  if (isOnEveryNode) return true;
+
+  const servingWithoutKey = reportsWithoutKey.filter((other) => exclusionReason(cluster, other) === undefined);
+  // A node that lacks a key in use but reports no problem is still catching up, and will be excluded.
+  if (isInUse) return servingWithoutKey.every(({ undecryptable }) => undecryptable.length === 0);
+  if (isRotation || servingWithoutKey.length > 0) return false;
+
+  const holders = nodesWhere(cluster, ({ keys }) => hasKey(keys, key));
+  return isMajority(cluster, holders);
 }
 
 const unresponsiveNodes = ({ members, reports }: ClusterKeys): readonly string[] =>

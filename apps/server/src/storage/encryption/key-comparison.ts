@@ -49,7 +49,8 @@ export interface KeyStatus {
 
 /**
  * Checks that this node can decrypt the stored values, compares its keys with those of the other nodes, and chooses the
- * encryption key.
+ * encryption key. The rules are in `key-agreement.rules.ts`. A node with the wrong keys is "excluded": it becomes unready
+ * and gives up leadership.
  */
 @Injectable()
 export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
@@ -163,9 +164,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     const others = members.map(({ nodeId }) => nodeId).filter((nodeId) => nodeId !== ownId);
     await Promise.all(others.map((nodeId) => this.#fetchReport(nodeId)));
     await this.#takeInventory();
-    for (const [nodeId, { at }] of this.#peerReports)
-      if (performance.now() - at >= (others.includes(nodeId) ? reportTtlMs : this.#departedTtlMs))
-        this.#peerReports.delete(nodeId);
+    this.#dropExpiredReports(others);
     const ownReport = this.#ownReport();
     const peers = Array.from(this.#peerReports, ([nodeId, { report }]) => [nodeId, report] as const);
     this.#cluster = {
@@ -175,6 +174,13 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     };
     this.keyring.choice = chooseKey(this.#cluster, ownReport);
     this.#logStatus(describeMismatch(this.#cluster, ownReport));
+  }
+
+  #dropExpiredReports(memberIds: readonly string[]): void {
+    for (const [nodeId, { at }] of this.#peerReports) {
+      const ttlMs = memberIds.includes(nodeId) ? reportTtlMs : this.#departedTtlMs;
+      if (performance.now() - at >= ttlMs) this.#peerReports.delete(nodeId);
+    }
   }
 
   /** The leader sends webhooks and renews SSO sessions, so it must be able to decrypt. */
@@ -210,8 +216,10 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     const message = `encryption keys: ${isFailing ? detail : (mismatch ?? detail)}`;
     if (message === this.#lastLoggedMessage) return;
     this.#lastLoggedMessage = message;
-    const level = isFailing ? 'error' : mismatch === undefined ? 'info' : 'warn';
-    this.logger[level]({ keys: this.keyring.keyIds }, message);
+    const fields = { keys: this.keyring.keyIds };
+    if (isFailing) this.logger.error(fields, message);
+    else if (mismatch !== undefined) this.logger.warn(fields, message);
+    else this.logger.info(fields, message);
   }
 }
 

@@ -1,5 +1,6 @@
 import { isProductionName } from '@config-guardian/values';
 import { Inject, Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
 import { previewChanges } from '../../content/configs/diff/text-diff';
 import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules';
 import type { AppliedItem } from '../../changes/changesets/changeset-payload';
@@ -28,7 +29,7 @@ import type { ActivityDto, ActivityItemDto, ActivityQuery, PageOfActivityDto } f
 import { type AppliedChange, type ChangedConfig, loadAppliedChanges } from './applied-changes';
 import { type ChangeOrigin, loadChangeOrigins } from './change-origins';
 import { findDeletedProjectIds } from './deleted-projects';
-import { findChangesAt, findNewestChanges } from './newest-changes';
+import { type ChangeFilter, findChangesAt, findNewestChanges } from './newest-changes';
 import { RolloutActivity } from './rollout-activity';
 import { includesVersion, removalMarkOf, removedRangesOf } from '../../content/configs/removed-versions.rules';
 import type { StateView } from '../../storage/consensus/state/state';
@@ -45,7 +46,20 @@ interface VisibleChange extends AppliedChange {
   readonly previewItems: readonly ChangedConfig[];
 }
 
-/** Lists config changes across all projects that the caller can see. */
+/** The changes to load for one page. */
+interface ChangeSearch {
+  readonly filter: ChangeFilter;
+  /** With `worse`, the only changes to consider: those that may have caused an ongoing failure. */
+  readonly suspects: readonly { readonly projectId: string; readonly index: number }[] | undefined;
+  /** The searched projects that have ever linked a shared config. */
+  readonly consumerIds: readonly string[];
+  readonly visibleProjects: VisibleProjects;
+}
+
+/**
+ * Lists config changes across all projects that the caller can see. A change is one log entry, and its items are the
+ * configs that it changed. If a project (the owner) shares a config, each project that links it (a consumer) has a copy.
+ */
 @Injectable()
 export class ActivityService {
   constructor(
@@ -66,35 +80,24 @@ export class ActivityService {
     const projectIds = this.#resolveProjectIds(query, visibleProjects, context).filter((id) =>
       matchesFilters(this.consensus.state, id, query),
     );
-    const after = since === undefined ? 0 : await this.pointsInTime.indexBefore(since, context);
+    const afterIndex = since === undefined ? 0 : await this.pointsInTime.indexBefore(since, context);
     const lastIndex = until === undefined ? Infinity : await this.pointsInTime.indexAt(until, context);
     const { appliedIndex } = this.consensus;
+    // Both bounds are exclusive. `query.index` narrows the range to that one change.
     const range = {
-      after: Math.max(after, (query.index ?? 1) - 1),
+      after: Math.max(afterIndex, (query.index ?? 1) - 1),
       below: Math.min(beforeIndex, lastIndex + 1, appliedIndex + 1, (query.index ?? Infinity) + 1),
     };
-    const requestedIds = new Set(projectIds);
-    const isRequested = (item: AppliedItem): boolean =>
-      requestedIds.has(item.projectId) && (key === undefined || item.key === key);
     const suspects = query.worse
       ? [...this.health.suspectsIn(projectIds), ...this.health.suspectsInConsumersOf(projectIds)]
       : undefined;
     const consumerIds = projectIds.filter((id) => everLinkedOwnersOf(this.consensus.state, id).length > 0);
     if (suspects?.length === 0 && !query.rollouts) return { items: [], nextCursor: null };
-    const changes = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
-      const filter = { projectIds, range, limit: limit + 1, actorId, key };
-      const locations = await (suspects
-        ? findChangesAt(transaction, suspects, filter)
-        : findNewestChanges(transaction, filter));
-      const indexes = locations.map(({ index }) => index);
-      const origins = await loadChangeOrigins(transaction, indexes, visibleProjects);
-      const applied = await loadAppliedChanges(transaction, locations, filter);
-      return (await withCopies(transaction, applied, { projectIds, consumerIds })).map((change) => ({
-        ...change,
-        ...selectItems(change, visibleProjects, isRequested),
-        origin: origins.get(change.index),
-      }));
-    });
+    // The extra change shows whether there is a next page.
+    const filter = { projectIds, range, limit: limit + 1, actorId, key };
+    const changes = await this.history.at(appliedIndex, context.deadline, (transaction) =>
+      loadVisibleChanges(transaction, { filter, suspects, consumerIds, visibleProjects }),
+    );
     const limits = {
       limit,
       maxBytes: this.settings.maxResponseBytes,
@@ -104,13 +107,16 @@ export class ActivityService {
     const healthKey = query.index === undefined ? undefined : key;
     const page = {
       ...(await toTimedPage(this.#toDtos(changes, healthKey, context), limits, ({ index }) => [index])),
-      ...(await this.#describeOmissions(query, after, context)),
+      ...(await this.#describeOmissions(query, afterIndex, context)),
     };
     if (!query.rollouts) return page;
     return this.rollouts.addTo(page, { projectIds, range, limit, cursor, actorId, key }, context);
   }
 
-  /** A project that was deleted before the start of the range has no changes in it. */
+  /**
+   * Tells the caller on the first page if the feed lacks the changes of a deleted project. Only deletions after
+   * `afterIndex` count, because a project that was deleted earlier has no changes in the requested range.
+   */
   async #describeOmissions(
     query: ActivityQuery,
     afterIndex: number,
@@ -178,14 +184,7 @@ export class ActivityService {
     // A changeset belongs to the projects of its own items, so a consumer can neither open it nor see its title.
     const ownChangeset = visibleItems.every(isCopy) ? null : changeset;
     const { id: changesetId = null, revertedBy = null } = ownChangeset ?? {};
-    const canUndo =
-      !hasCopies &&
-      !change.isKeptCopy &&
-      visibleItems.length === items.length &&
-      change.omittedCount === 0 &&
-      !isUndone &&
-      !change.rotatedSecret &&
-      !items.some((item) => needsRemovedContent(state, item));
+    const canUndo = isUndoable(state, change);
     const differences = await this.#diffItems(previewItems, versions);
     return {
       index,
@@ -241,6 +240,27 @@ export class ActivityService {
   }
 }
 
+async function loadVisibleChanges(
+  transaction: EntityManager,
+  { filter, suspects, consumerIds, visibleProjects }: ChangeSearch,
+): Promise<readonly VisibleChange[]> {
+  const { projectIds, key } = filter;
+  const requestedIds = new Set(projectIds);
+  const isRequested = (item: AppliedItem): boolean =>
+    requestedIds.has(item.projectId) && (key === undefined || item.key === key);
+  const locations = await (suspects
+    ? findChangesAt(transaction, suspects, filter)
+    : findNewestChanges(transaction, filter));
+  const indexes = locations.map(({ index }) => index);
+  const origins = await loadChangeOrigins(transaction, indexes, visibleProjects);
+  const applied = await loadAppliedChanges(transaction, locations, filter);
+  return (await withCopies(transaction, applied, { projectIds, consumerIds })).map((change) => ({
+    ...change,
+    ...selectItems(change, visibleProjects, isRequested),
+    origin: origins.get(change.index),
+  }));
+}
+
 function matchesFilters(state: StateView, projectId: string, { environment, production, key }: ActivityQuery): boolean {
   if (key !== undefined && lastVersionOf(state, { projectId, key }) === 0) return false;
   if (environment === undefined && !production) return true;
@@ -281,10 +301,21 @@ function describeExpiry(
   return { temporary: { until: origin.until, isLive } };
 }
 
+/** Whether the change can be undone as a whole. `describeUndo` then checks the caller's roles. */
+function isUndoable(state: StateView, change: VisibleChange): boolean {
+  const { items, visibleItems } = change;
+  const seesAllItems = visibleItems.length === items.length && change.omittedCount === 0;
+  const involvesCopies = items.some(isCopy) || change.isKeptCopy;
+  if (involvesCopies || !seesAllItems || change.isUndone || change.rotatedSecret) return false;
+  return !items.some((item) => needsRemovedContent(state, item));
+}
+
+/** Returns the secret that the change rotated, if the value from just before that rotation is still kept. */
 function findUndoableSecret(state: StateView, { rotatedSecret: secret }: AppliedChange, nowMs: number) {
   return secret && keptValueOf(state, secret, nowMs)?.version === secret.version - 1 ? secret : undefined;
 }
 
+/** Whether the content before or after the change was pruned or erased. */
 function needsRemovedContent(state: StateView, item: AppliedItem): boolean {
   const removed = removedRangesOf(state, item);
   return includesVersion(removed, item.version) || includesVersion(removed, item.previousVersion ?? 0);

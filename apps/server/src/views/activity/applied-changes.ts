@@ -1,3 +1,5 @@
+// Loads the details of changes from the history. A change is either a changeset or a "single change", which is any other
+// log entry that wrote configs. A copy is a linked config in a consumer project, and its source is the shared config.
 import type { EntityManager } from 'typeorm';
 import { loadChangesets } from '../../changes/changesets/changeset-history';
 import type { AppliedItem } from '../../changes/changesets/changeset-payload';
@@ -35,14 +37,21 @@ export interface AppliedChange {
   readonly omittedCount: number;
 }
 
-/** The range and the order make PostgreSQL use the index, even if it expects a scan to find a few rows sooner. */
+/**
+ * Selects the revisions of one `requested` row of `revisionsSql`. The BETWEEN and the ORDER BY look redundant, but they
+ * make PostgreSQL use the index, even if it expects a scan to find a few rows sooner.
+ */
 const revisionsOfEntrySql = (condition: string): string => `SELECT * FROM config_revisions
   WHERE project_id = requested.project_id AND mod_index BETWEEN requested.mod_index AND requested.mod_index AND ${condition}
   ORDER BY mod_index`;
 
 /**
  * Loads the revisions of log entries that are not changesets. Such an entry changes either one config or all configs
- * that reference a rotated secret. Of those, it loads the copies, the config with the key $3, and enough for a preview.
+ * that reference a rotated secret. A rotation can change very many, so the query loads only the copies, the config with
+ * the requested key, and enough others for a preview. `revisionCount` counts them all.
+ *
+ * $1 and $2 are parallel arrays of project IDs and log indexes. $3 is the requested key, or null. `restoredBySql` and
+ * `joinAdjacentRevisions` need the alias `revision`.
  */
 const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, revision.operation, revision.version, revision.mod_index AS index, revision.note,
     revision.source_project_id AS "sourceProjectId", revision.source_version AS "sourceVersion",
@@ -66,6 +75,7 @@ const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, r
   ) AS revision
   ${joinAdjacentRevisions}`;
 
+/** `restoredBy` is the log index of the next version, if that version restored the previous content. */
 type SingleChange = Omit<AppliedChange, 'isUndone' | 'isPartlyUndone'> & { readonly restoredBy: number | null };
 
 type Revision = Omit<ChangedConfig, 'previousVersion'> &
@@ -113,7 +123,10 @@ async function loadSingleChanges(
   return byIndex;
 }
 
-/** A location names any one project with a revision. If that is a consumer, this loads the owner's change instead. */
+/**
+ * Loads single changes. A location names just one of the projects that its change wrote. If the revision there is a copy,
+ * and the source's project is searched too, this loads the change of the source instead.
+ */
 async function loadPreferringSources(
   transaction: EntityManager,
   locations: readonly ChangeLocation[],
@@ -125,7 +138,7 @@ async function loadPreferringSources(
       ? { index, projectId: item.sourceProjectId }
       : [],
   );
-  // A link and its removal change no source, so they stay as they were found.
+  // Linking and unlinking do not write the source, so the second query finds nothing to replace those changes with.
   return new Map([...found, ...(await loadSingleChanges(transaction, sourceLocations, key))]);
 }
 

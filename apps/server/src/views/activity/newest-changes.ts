@@ -1,4 +1,6 @@
-// The queries group by log index, because one changeset can span several of the projects.
+// Finds the log indexes of the newest changes that match a filter, with a different query for each kind of filter. The
+// queries group by log index, because one changeset can span several of the projects. Any one of them serves as the
+// change's location, which is why they select `min()` of the project IDs.
 import type { EntityManager } from 'typeorm';
 import { maxEarlyVersion } from '../../content/configs/history/config-audit-lookup';
 import type { IndexBounds } from '../../storage/consensus/record-lists';
@@ -36,7 +38,7 @@ export async function findNewestChanges(
   return await findUnfiltered(transaction, filter);
 }
 
-/** Like `findNewestChanges`, among changes whose projects are known. It reads nothing from other projects. */
+/** Like `findNewestChanges`, but chooses only among `changes`, and reads only the projects that they name. */
 export async function findChangesAt(
   transaction: EntityManager,
   changes: readonly { readonly projectId: string; readonly index: number }[],
@@ -90,11 +92,15 @@ async function findRecentlyChangedProjects(
   return rows.map(({ id }) => id);
 }
 
-/** Early and later versions of a config are in different indexes, which PostgreSQL uses only for a literal version. */
+/**
+ * A config's versions up to `maxEarlyVersion` are found through the primary key, and later ones through a partial index.
+ * PostgreSQL uses that index only if the version is a literal, not a parameter.
+ */
 async function findByKey(
   transaction: EntityManager,
   { projectIds, range, limit, key, actorId }: ChangeFilter,
 ): Promise<readonly ChangeLocation[]> {
+  // The `sql` tag inserts the result of a function as raw text.
   const literalMaxEarlyVersion = (): string => String(maxEarlyVersion);
   const rows = await transaction.sql<Row[]>`
     SELECT min(project.id) AS "projectId", newest.mod_index AS index
@@ -150,7 +156,10 @@ const findRolledOutByActor = (transaction: EntityManager, { projectIds, range, l
       ORDER BY index DESC LIMIT ${limit}
     ) AS newest`;
 
-/** The audit record of a copy's change names the owner's project, so the consumer's own records lack it. */
+/**
+ * Finds changes to copies of shared configs. Their audit records name the project that owns the config, so
+ * `findAuditedByActor` misses them in the projects that link it.
+ */
 const findCopiedByActor = (transaction: EntityManager, { projectIds, range, limit, actorId }: ChangeFilter) =>
   transaction.sql<Row[]>`
     SELECT min(project.id) AS "projectId", newest.mod_index AS index

@@ -98,7 +98,8 @@ export class ComparedSides {
     if (baseVersion === null) return { ...summary, ...sourceFieldOf(state, config) };
     if (parentId === null) return { ...summary, baseVersion };
     const promotion = { environmentId: projectId, parentId, fromId: parentId, keys: null };
-    // `isOlder` means that the config is behind base. A copy in the base project is never promoted.
+    // `isOlder` is the API's name for "behind base". If the base project's config is a copy of a shared config, it is never
+    // promoted, so no environment is behind it.
     const isOlder =
       !findCopy(state, { projectId: parentId, key }) && (sourceVersionOf(state, promotion, key) ?? 0) > baseVersion;
     return {
@@ -109,10 +110,12 @@ export class ComparedSides {
     };
   }
 
+  /** Builds one side's input for the comparison by field. */
   toFieldSide({ projectId, parentId }: ComparedSide, config: HistoricalConfig, contents: SideContents): FieldSide {
     const { state } = this.consensus;
     const { content = null, hasTemplates } = contents.versionOf(config) ?? {};
-    // Inverses apply to the current content, which may be newer than the compared one.
+    // An inverse describes how a temporary change will be undone when it expires. Inverses apply to the current content,
+    // which may be newer than the compared one.
     const current = state.of(configTable).get(projectId, config.key);
     const isAllTemporary = !current || state.of(temporaryChanges).get(projectId, config.key) !== undefined;
     return {

@@ -36,6 +36,12 @@ interface ConfigPair {
   readonly right: HistoricalConfig | undefined;
 }
 
+/** One side, with the contents that were loaded for the current batch. */
+interface LoadedSide {
+  readonly side: ComparedSide;
+  readonly contents: SideContents;
+}
+
 /** Upper limit on keys per batch. Batches start at the page size and double until the page is full. */
 const maxKeysPerBatch = 1_000;
 /** Limits how many contents are held in memory at a time. */
@@ -64,6 +70,10 @@ export class ComparisonService {
     return toSearchedPage(this.#search(left, right, { ...query, after }, context), limits);
   }
 
+  /**
+   * Yields a result for each compared key, in key order, until the caller has filled its page. Keys are listed in batches,
+   * and the contents of each batch are loaded in smaller groups.
+   */
   async *#search(
     left: ComparedSide,
     right: ComparedSide,
@@ -71,13 +81,14 @@ export class ComparisonService {
     context: RequestContext,
   ): AsyncGenerator<SearchResult<ComparedConfig>, void> {
     const slicer = new TimeSlicer();
-    // A copy references the secrets of its owner.
+    // A copy of a shared config references the secrets of the project that owns it, so there can be several lookups.
     const changedSecretsByProject = new Map<string, ChangedSecretsLookup>();
     const { limit, key, differing = false, markRemoved = false, fields: listsFields = false } = query;
     let { after } = query;
     for (let batchSize = limit + 1; ; batchSize = Math.min(2 * batchSize, maxKeysPerBatch)) {
       if (context.deadline.isExpired) reject('timeout');
       const { state } = this.consensus;
+      // A single `key` is listed as a prefix, and the longer keys are then dropped.
       const range = { prefix: key ?? '', after };
       const listed = take(joinByKey(listKeysAt(state, left, range), listKeysAt(state, right, range)), batchSize);
       const keys = key === undefined ? listed : listed.filter((pair) => keyOf(pair) === key);
@@ -142,49 +153,52 @@ export class ComparisonService {
     });
   }
 
+  /** Compares one config. With `listsFields`, the differences are returned in `fields`, and `changes` is empty. */
   async #compare(
     { key, left, right }: ConfigPair,
-    leftSource: { readonly side: ComparedSide; readonly contents: SideContents },
-    rightSource: { readonly side: ComparedSide; readonly contents: SideContents },
+    leftSide: LoadedSide,
+    rightSide: LoadedSide,
     changedSecretsIn: ChangedSecretsLookup,
     listsFields: boolean,
     context: RequestContext,
   ): Promise<ComparedConfig> {
-    const versions = [leftSource.contents.versionOf(left), rightSource.contents.versionOf(right)];
-    const mark = removalMarkOf(...versions);
-    const [before = null, after = null] = mark.contentRemoved ? [] : versions.map((version) => version?.content);
+    const versions = [leftSide.contents.versionOf(left), rightSide.contents.versionOf(right)];
+    // If either content was pruned or erased, both count as missing, and only the version numbers can be compared.
+    const removalMark = removalMarkOf(...versions);
+    const [leftContent = null, rightContent = null] = removalMark.contentRemoved
+      ? []
+      : versions.map((version) => version?.content);
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
-    const changes = listsFields ? new JsonText('[]') : await diffContents(before, after, budget.remaining);
-    const listed =
+    const changes = listsFields ? new JsonText('[]') : await diffContents(leftContent, rightContent, budget.remaining);
+    const fieldList =
       listsFields && left && right
         ? await fieldJobs.listFields({
-            left: this.sides.toFieldSide(leftSource.side, left, leftSource.contents),
-            right: this.sides.toFieldSide(rightSource.side, right, rightSource.contents),
+            left: this.sides.toFieldSide(leftSide.side, left, leftSide.contents),
+            right: this.sides.toFieldSide(rightSide.side, right, rightSide.contents),
             maxBytes: budget.remaining,
           })
         : undefined;
-    const fields = listed && new JsonText(listed.text);
+    const fields = fieldList && new JsonText(fieldList.text);
     budget.spend(fields ?? changes);
-    const hasChanges = (fields ?? changes).text !== '[]' || Boolean(listed?.omitted);
-    const changedOnRight = new Set(changedSecretsIn(after));
-    const changedSecrets = changedSecretsIn(before).filter((name) => changedOnRight.has(name));
-    const differs = mark.contentRemoved
+    const hasChanges = (fields ?? changes).text !== '[]' || Boolean(fieldList?.omitted);
+    const changedOnRight = new Set(changedSecretsIn(rightContent));
+    const changedSecrets = changedSecretsIn(leftContent).filter((name) => changedOnRight.has(name));
+    const differs = removalMark.contentRemoved
       ? left?.projectId !== right?.projectId || left?.version !== right?.version
       : hasChanges || left?.schemaId !== right?.schemaId || changedSecrets.length > 0;
-    const toSideDto = (config: HistoricalConfig | undefined, { side, contents }: typeof leftSource) =>
-      config
-        ? this.sides.toDto(side, config, differs && !mark.contentRemoved ? contents : undefined, budget, context)
-        : null;
+    const listsOverrides = differs && !removalMark.contentRemoved;
+    const toSideDto = (config: HistoricalConfig | undefined, { side, contents }: LoadedSide) =>
+      config ? this.sides.toDto(side, config, listsOverrides ? contents : undefined, budget, context) : null;
     return {
       key,
       differs,
-      left: await toSideDto(left, leftSource),
-      right: await toSideDto(right, rightSource),
-      ...mark,
+      left: await toSideDto(left, leftSide),
+      right: await toSideDto(right, rightSide),
+      ...removalMark,
       ...plainDataMarkOf(versions[1], versions[0]),
       changes,
       fields,
-      omittedFields: listed?.omitted || undefined,
+      omittedFields: fieldList?.omitted || undefined,
       ...(changedSecrets.length > 0 && { changedSecrets }),
     };
   }

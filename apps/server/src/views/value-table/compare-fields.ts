@@ -1,3 +1,5 @@
+// Builds one row of the value table. A row is a config, a column is an environment, and a cell is the config in one
+// environment. A mark labels a cell and some of its fields, for example as an override or as part of a change request.
 import {
   appendToken,
   getOwnField,
@@ -36,6 +38,7 @@ export interface MarkSource {
 
 export interface FieldsJob {
   readonly cells: readonly { readonly content: string | null; readonly sources: readonly MarkSource[] }[];
+  /** The search text, or an empty string. */
   readonly q: string;
   readonly onlyDiffering: boolean;
   readonly maxFields: number;
@@ -57,23 +60,18 @@ export function compareFields({ cells, q, onlyDiffering, maxFields, maxBytes }: 
   const parse = cachingParser();
   const contents = cells.map(({ content }) => parse(content));
   const marks = cells.map(({ sources }) => sources.flatMap((source) => resolveMark(source, parse)));
+  // Temporary values and pending changes are the marks that belong to a change request.
   const pendingMarks = marks.flat().filter(({ mark }) => mark.requestId !== undefined);
   const ids = new StructuralIds();
-  const firstPresent = contents.findIndex((content) => content !== undefined);
-  const all = Array.from(firstPresent < 0 ? [] : splitFields(contents, ''), ({ pointer, values }, position) => ({
-    pointer,
-    position,
-    differs: values.some((value, column) => contents[column] !== undefined && !ids.isSame(value, values[firstPresent])),
-    values,
-  }));
-  const differing = all.filter(({ differs }) => differs);
+  const allFields = listFields(contents, ids);
+  const differing = allFields.filter(({ differs }) => differs);
   // If a column lacks the config, it lacks every field.
-  const selected = onlyDiffering && !contents.includes(undefined) ? differing : all;
+  const selected = onlyDiffering && !contents.includes(undefined) ? differing : allFields;
   const ranked = selected
     .filter(({ pointer }) => pointer.length <= maxPointerLength)
     .map((field) => {
       const isPending = pendingMarks.some(({ covers }) => covers(field.pointer));
-      return { field, rank: 4 * Number(matches(field, q)) + 2 * Number(field.differs) + Number(isPending) };
+      return { field, rank: rankOf(field, q, isPending) };
     })
     .sort((a, b) => b.rank - a.rank);
   const fields: ValueFieldDto[] = [];
@@ -98,6 +96,21 @@ export function compareFields({ cells, q, onlyDiffering, maxFields, maxBytes }: 
   };
 }
 
+/** Lists all fields in document order. A field differs if the columns that have the config disagree on its value. */
+function listFields(contents: readonly MaybeJson[], ids: StructuralIds) {
+  const firstPresent = contents.findIndex((content) => content !== undefined);
+  return Array.from(firstPresent < 0 ? [] : splitFields(contents, ''), ({ pointer, values }, position) => ({
+    pointer,
+    position,
+    differs: values.some((value, column) => contents[column] !== undefined && !ids.isSame(value, values[firstPresent])),
+    values,
+  }));
+}
+
+/** Fields that match the search come first, then those that differ, then pending ones. Each weight outranks all lower ones. */
+const rankOf = (field: Field & { readonly differs: boolean }, q: string, isPending: boolean): number =>
+  4 * Number(matches(field, q)) + 2 * Number(field.differs) + Number(isPending);
+
 function longTextOf(value: MaybeJson): string | undefined {
   const text = value === undefined ? undefined : textOf(value);
   return text !== undefined && (text.length > maxPreviewLength || text.includes('\n')) ? text : undefined;
@@ -117,6 +130,7 @@ interface Field {
   readonly values: readonly MaybeJson[];
 }
 
+/** A secret reference, a template and a flag are stored as objects, but each is shown as one value. */
 const isPlainObject = (value: MaybeJson): value is JsonObject =>
   isJsonObject(value) && (referencedSecretName(value) ?? templateText(value) ?? targetedFlagOf(value)) === undefined;
 
@@ -139,9 +153,13 @@ const matches = ({ pointer, values }: Field, q: string): boolean =>
     text.toLowerCase().includes(q.toLowerCase()),
   );
 
+/**
+ * Returns the mark with a test for the fields that it covers: those at, above or below a pointer of its scope. Returns an
+ * empty list if the mark does not apply.
+ */
 function resolveMark({ mark, scope }: MarkSource, parse: Parse) {
   const pointers = pointersOf(scope, parse);
-  // The texts differ only in the order of their fields.
+  // The content differs from its base only in the order of the fields, which is not an override.
   if (mark.type === 'override' && pointers.length === 0) return [];
   const exact = new Set(pointers.filter(({ length }) => length <= maxPointerLength));
   const ancestors = new Set<string>();

@@ -1,3 +1,6 @@
+// Collects the inputs for the marks of the value table. A cell is one config in one environment, and a mark labels it as
+// an override, behind base, temporary, or part of a change request or rollout. `compare-fields.ts` then finds the fields
+// that each mark covers.
 import { Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import type { ChangeRequestEntity } from '../../content/pending-changes/change-request.entity';
@@ -25,8 +28,20 @@ export interface CellState {
   readonly key: string;
   readonly config: ConfigEntity | undefined;
   readonly temporary: readonly MarkSource[];
-  /** Undefined in the base project, if the caller cannot read it, and if either config is a copy. */
-  readonly base?: { readonly version: number | null; readonly latest: string | null; readonly isBehind: boolean };
+  /**
+   * Undefined for a cell of the base project itself, if the caller cannot read the base project, or if the config is a
+   * copy of a shared config in either project.
+   */
+  readonly base?: CellBase;
+}
+
+/** The relation of an environment's config to the same config in the base project. */
+interface CellBase {
+  /** The version in the base project that the config is based on, or null if there is none. */
+  readonly version: number | null;
+  /** The current content in the base project, or null if the config does not exist there. */
+  readonly latest: string | null;
+  readonly isBehind: boolean;
 }
 
 export function readCell(state: StateView, projectId: string, key: string, parentId: string | undefined): CellState {
@@ -46,7 +61,7 @@ export function readCell(state: StateView, projectId: string, key: string, paren
 
 function temporaryMarks(state: StateView, projectId: string, key: string): readonly MarkSource[] {
   const wholeConfig = state.of(temporaryChanges).get(projectId, key);
-  // An inverse without `fields` covers the whole content.
+  // An inverse describes how a temporary change is undone at its expiry. One without `fields` covers the whole content.
   const owners = [
     ...temporaryValuesOf(state, { projectId, key }),
     ...(wholeConfig ? [{ ...wholeConfig, inverse: '{}' }] : []),
@@ -66,11 +81,13 @@ const maxItemBytes = 4 * 1024 ** 2;
 /** The values are in memory, so they are returned without some marks if the database takes longer. */
 const historyTimeoutMs = 2_000;
 
+/** Loads the items of change requests. $1 is their content indexes, $2 the project IDs, and $3 the config keys. */
 const itemsSql = `SELECT index, project_id AS "projectId", key, patch IS NOT NULL AS "isPatch",
     CASE WHEN sum(octet_length(COALESCE(patch, content))) OVER (ROWS UNBOUNDED PRECEDING) <= ${maxItemBytes}
       THEN COALESCE(patch, content) END AS text
   FROM request_items WHERE index = ANY ($1) AND project_id = ANY ($2) AND key = ANY ($3)`;
 
+/** Loads older versions from the base project $1. $2 and $3 are parallel arrays of keys and versions. */
 const basesSql = `SELECT key, version, content FROM config_revisions
   JOIN unnest($2::text[], $3::integer[]) AS requested(key, version) USING (key, version)
   WHERE project_id = $1 AND content_removed IS NULL`;
@@ -90,6 +107,7 @@ interface BaseRow {
 }
 
 export interface LoadedMarks {
+  /** False if marks may be missing, because the database was skipped, slow or unavailable. */
   readonly isComplete: boolean;
   readonly sourcesOf: (cell: CellState) => readonly MarkSource[];
 }
@@ -103,34 +121,16 @@ export class MarkSources {
     private readonly logger: PinoLogger,
   ) {}
 
+  /** Without `usesHistory`, the database is not queried, and only the marks that are known from memory are returned. */
   async load(cells: readonly CellState[], parentId: string | undefined, usesHistory: boolean): Promise<LoadedMarks> {
     const { state } = this.consensus;
     const projectIds = [...new Set(cells.map(({ projectId }) => projectId))];
     const open = projectIds.flatMap((id) => [...changeRequestsOf(state, id)]).filter((each) => each.state === 'open');
     const byIndex = new Map(open.map((changeRequest) => [changeRequest.contentIndex, changeRequest]));
-    const behind = [
-      ...new Map(
-        cells.filter(({ base }) => base?.isBehind).map((cell) => [`${cell.key} ${cell.base?.version}`, cell]),
-      ).values(),
-    ];
     const [items, bases] = usesHistory
-      ? await Promise.all([
-          open.length === 0
-            ? []
-            : this.#query<ItemRow>(itemsSql, [
-                [...byIndex.keys()],
-                projectIds,
-                [...new Set(cells.map(({ key }) => key))],
-              ]),
-          behind.length === 0
-            ? []
-            : this.#query<BaseRow>(basesSql, [
-                parentId,
-                behind.map(({ key }) => key),
-                behind.map(({ base }) => base?.version),
-              ]),
-        ])
+      ? await Promise.all([this.#loadItems([...byIndex.keys()], projectIds, cells), this.#loadBases(parentId, cells)])
       : [];
+    // Rollouts come first, so that the limit drops other change requests before them.
     const pendingMarks = (cell: CellState): readonly MarkSource[] =>
       (items ?? [])
         .filter(({ projectId, key }) => key === cell.key && projectId === cell.projectId)
@@ -144,6 +144,26 @@ export class MarkSources {
       isComplete: items !== undefined && bases !== undefined,
       sourcesOf: (cell) => [...baseMarks(cell, bases ?? []), ...cell.temporary, ...pendingMarks(cell)],
     };
+  }
+
+  #loadItems(
+    contentIndexes: readonly number[],
+    projectIds: readonly string[],
+    cells: readonly CellState[],
+  ): Promise<readonly ItemRow[] | undefined> {
+    if (contentIndexes.length === 0) return Promise.resolve([]);
+    const keys = [...new Set(cells.map(({ key }) => key))];
+    return this.#query<ItemRow>(itemsSql, [contentIndexes, projectIds, keys]);
+  }
+
+  /** Loads the base version of each cell that is behind base. The current base version is already in memory. */
+  #loadBases(parentId: string | undefined, cells: readonly CellState[]): Promise<readonly BaseRow[] | undefined> {
+    const behind = cells.filter(({ base }) => base?.isBehind);
+    const distinct = [...new Map(behind.map((cell) => [`${cell.key} ${cell.base?.version}`, cell])).values()];
+    if (distinct.length === 0) return Promise.resolve([]);
+    const keys = distinct.map(({ key }) => key);
+    const versions = distinct.map(({ base }) => base?.version);
+    return this.#query<BaseRow>(basesSql, [parentId, keys, versions]);
   }
 
   /** Returns undefined if the database is slow or unavailable. Any other failure fails the request. */
@@ -160,10 +180,16 @@ export class MarkSources {
   }
 }
 
+/** Returns the content that the config is based on: null if it has no base version, undefined if that was not loaded. */
+function baseContentOf(key: string, base: CellBase, rows: readonly BaseRow[]): string | null | undefined {
+  if (base.version === null) return null;
+  if (!base.isBehind) return base.latest;
+  return rows.find((row) => row.key === key && row.version === base.version)?.content;
+}
+
 function baseMarks({ key, config, base }: CellState, rows: readonly BaseRow[]): readonly MarkSource[] {
   if (!base) return [];
-  const stored = rows.find((row) => row.key === key && row.version === base.version);
-  const before = base.version === null ? null : base.isBehind ? stored?.content : base.latest;
+  const before = baseContentOf(key, base, rows);
   if (before === undefined) return [{ mark: { type: 'behind-base' }, scope: { kind: 'config' } }];
   const after = config?.content ?? null;
   const sources: MarkSource[] = [];
@@ -173,18 +199,20 @@ function baseMarks({ key, config, base }: CellState, rows: readonly BaseRow[]): 
   return sources;
 }
 
+function scopeOfItem({ isPatch, text }: ItemRow, { config }: CellState): MarkScope {
+  if (text === null) return { kind: 'config' };
+  return isPatch
+    ? { kind: 'patch', patch: text }
+    : { kind: 'difference', before: config?.content ?? null, after: text };
+}
+
 function pendingMark(
   state: StateView,
   { id: requestId, title, publishAt }: ChangeRequestEntity,
-  { isPatch, text }: ItemRow,
-  { config }: CellState,
+  item: ItemRow,
+  cell: CellState,
 ): MarkSource {
-  const scope: MarkScope =
-    text === null
-      ? { kind: 'config' }
-      : isPatch
-        ? { kind: 'patch', patch: text }
-        : { kind: 'difference', before: config?.content ?? null, after: text };
+  const scope = scopeOfItem(item, cell);
   if (activeRolloutOf(state, requestId)) return { mark: { type: 'rollout', requestId, title }, scope };
   return { mark: { type: 'change-request', requestId, title, ...(publishAt && { at: publishAt }) }, scope };
 }

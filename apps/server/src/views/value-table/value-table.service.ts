@@ -33,6 +33,7 @@ const maxPageBytes = 1024 ** 2;
 const batchSize = 25;
 const listingLimits = { keys: 200_000, listings: 100, ageMs: 60_000 } as const;
 
+/** A config that becomes a row, unless it is filtered out or the page is full. */
 interface Candidate {
   readonly key: string;
   readonly cells: readonly CellState[];
@@ -45,7 +46,11 @@ interface TableScope {
   readonly listing: KeyListing;
 }
 
-/** Lists the values of a base project and its environments side by side. */
+/**
+ * Lists the values of a base project and its environments side by side, with a row for each config and a column for each
+ * of those projects. Keys with a common prefix form a folder, and a collapsed folder shows only its first row. A mark
+ * labels a cell, for example as an override (see `mark-sources.ts`).
+ */
 @Injectable()
 export class ValueTableService {
   /** Later pages reuse the listing while the revision is the same. Otherwise each page would sort all keys again. */
@@ -78,6 +83,7 @@ export class ValueTableService {
     return { revision, environments: columns, total: listing.total, ...page };
   }
 
+  /** Returns the readable columns, and a hash that changes whenever a config, mark or column among them changes. */
   revisionOf(projectId: string, context: RequestContext): ValuesRevisionDto {
     const { state } = this.consensus;
     const environments = this.#readableColumns(projectId, context);
@@ -113,8 +119,11 @@ export class ValueTableService {
     scope: TableScope,
     query: ValuesQuery,
   ): Promise<Pick<ValueTableDto, 'items' | 'hasAllMarks' | 'nextCursor'>> {
-    const [collapsed, expanded] = [new Set(query.collapsed?.split(',')), new Set(query.expanded?.split(','))];
+    const collapsed = new Set(query.collapsed?.split(','));
+    const expanded = new Set(query.expanded?.split(','));
     const items: ValueRowDto[] = [];
+    // A key is hidden if the last row so far starts a collapsed folder that contains it. The result changes as `items`
+    // grows, so a key that `#readBatches` has accepted is checked again below.
     const isHidden = (key: string): boolean => {
       const folder = items.at(-1)?.folder;
       if (!folder || !key.startsWith(folder.prefix)) return false;
@@ -124,13 +133,16 @@ export class ValueTableService {
       );
     };
     const slicer = new TimeSlicer();
-    let [bytes, length, hasAllMarks] = [0, 0, true];
+    let responseBytes = 0;
+    let comparedLength = 0;
+    // Once a batch has failed to load its marks, later batches skip the database.
+    let hasAllMarks = true;
     const endPage = (lastKey: string) => ({ items, hasAllMarks, nextCursor: encodeCursor([lastKey]) });
     for await (const batch of this.#readBatches(scope, query, isHidden)) {
       let marks: LoadedMarks | undefined;
       for (const candidate of batch) {
         if (isHidden(candidate.key)) continue;
-        if (items.length === query.limit || length > maxPageLength) return endPage(candidate.previousKey);
+        if (items.length === query.limit || comparedLength > maxPageLength) return endPage(candidate.previousKey);
         marks ??= await this.marks.load(
           batch.flatMap(({ cells }) => cells),
           scope.parentId,
@@ -138,11 +150,11 @@ export class ValueTableService {
         );
         hasAllMarks = marks.isComplete;
         const row = await this.#toRow(candidate, marks, query);
-        length += contentLengthOf(candidate);
+        comparedLength += contentLengthOf(candidate);
         await slicer.next();
         if (query.differing && !row.differs) continue;
-        bytes += Buffer.byteLength(JSON.stringify(row));
-        if (items.length > 0 && bytes > this.#maxBytes) return endPage(candidate.previousKey);
+        responseBytes += Buffer.byteLength(JSON.stringify(row));
+        if (items.length > 0 && responseBytes > this.#maxBytes) return endPage(candidate.previousKey);
         const folder = scope.listing.folderOf(row.key);
         items.push({ ...row, ...(folder && { folder }) });
       }
@@ -158,19 +170,21 @@ export class ValueTableService {
   ) {
     const slicer = new TimeSlicer();
     let batch: (Candidate & { readonly previousKey: string })[] = [];
-    let [previousKey, length] = ['', 0];
+    let batchLength = 0;
+    let previousKey = '';
     const after = query.cursor === undefined ? undefined : parseCursorKey(query.cursor);
     for (const key of listing.keysAfter(after)) {
       if (slicer.isOver) await slicer.next();
       if (!isHidden(key) && (!query.differing || this.#mayDiffer(columns, key))) {
         const cells = columns.map(({ id }) => readCell(this.consensus.state, id, key, parentId));
         batch.push({ key, cells, previousKey });
-        length += contentLengthOf({ key, cells });
+        batchLength += contentLengthOf({ key, cells });
       }
       previousKey = key;
-      if (batch.length < batchSize && length <= maxPageLength) continue;
+      if (batch.length < batchSize && batchLength <= maxPageLength) continue;
       yield batch;
-      [batch, length] = [[], 0];
+      batch = [];
+      batchLength = 0;
     }
     yield batch;
   }
@@ -203,9 +217,10 @@ export class ValueTableService {
     const contentDiffers = isTooLarge
       ? existing.some(({ content }) => content !== existing[0]?.content)
       : fields.differingCount > 0;
+    const isMissingInSomeColumns = existing.length > 0 && existing.length < cells.length;
     return {
       key,
-      differs: contentDiffers || schemaDiffers || (existing.length > 0 && existing.length < cells.length),
+      differs: contentDiffers || schemaDiffers || isMissingInSomeColumns,
       schemaDiffers,
       cells: cells.map(({ config }, column) => ({
         version: config?.version ?? null,

@@ -45,6 +45,11 @@ interface ExpiringValue<Value> {
 /**
  * Implements the SSO sign-in flow. An attempt's state is stored in a cookie that every node can decrypt, so any node
  * can complete it. The cookie is `SameSite=Lax`, because the callback is a cross-site redirect from the provider.
+ *
+ * 1. `start` redirects the browser to the provider.
+ * 2. `handleCallback` starts a session, and returns the browser to the console path `to`.
+ * 3. If the email address belongs to a user with a password, the console asks for that password instead. `link` checks
+ *    it and links the account, and the browser then starts again.
  */
 @Injectable()
 export class SsoSignInService {
@@ -102,10 +107,8 @@ export class SsoSignInService {
       // Without a refresh token, retry once with a consent prompt, unless that has already failed in this browser.
       if (identity.refreshToken === null) {
         const { subject, email } = identity;
-        if (attempt.asksConsent)
-          this.#storeCookie(response, consentCookie, { subject }, consentPurpose, consentTtlSeconds);
-        else if (this.#readCookie<{ subject: string }>(request, consentCookie, consentPurpose)?.subject !== subject)
-          return this.#begin(response, attempt, email);
+        if (attempt.asksConsent) this.#rememberFailedConsent(response, subject);
+        else if (!this.#hasConsentFailed(request, subject)) return this.#begin(response, attempt, email);
       }
       try {
         const tokens = await this.ssoService.signIn(identity, request.context, describeBrowser('sso', request.headers));
@@ -120,6 +123,15 @@ export class SsoSignInService {
         );
       }
     });
+  }
+
+  #rememberFailedConsent(response: Response, subject: string): void {
+    this.#storeCookie(response, consentCookie, { subject }, consentPurpose, consentTtlSeconds);
+  }
+
+  /** Whether a consent prompt in this browser recently yielded no refresh token for this account. */
+  #hasConsentFailed(request: ContextRequest, subject: string): boolean {
+    return this.#readCookie<{ subject: string }>(request, consentCookie, consentPurpose)?.subject === subject;
   }
 
   async link(password: string, request: ContextRequest, response: Response): Promise<{ readonly next: string }> {

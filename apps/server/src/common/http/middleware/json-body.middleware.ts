@@ -33,7 +33,7 @@ const publicPaths: ReadonlySet<string> = new Set([
   '/console/session',
   '/console/session/link',
 ]);
-/** These reports are public too, but they can list 8 KiB of keys several times. */
+/** Clients send their reports to these public routes. The limit is higher: a report can list 8 KiB of keys several times. */
 const longReportPaths: ReadonlySet<string> = new Set([
   '/v1/watch/applied',
   '/v1/watch/health',
@@ -69,20 +69,18 @@ export function jsonBodyMiddleware(limits: BodyLimits, admit: Admission = () => 
   });
   const readCredentials = bodyReader({ ...limits, ...credentialLimits, outerLevels: 1 });
   const readLongReport = bodyReader({ ...limits, ...longReportLimits, outerLevels: 1 });
+  const readerAfterAdmission = (path: string): RequestHandler => {
+    if (streamPaths.test(path)) return skipBody;
+    if (path.startsWith('/v1/auth/')) return readCredentials;
+    return changesetPaths.test(path) ? readChangeset : readDefault;
+  };
   return [
     (request, response, next) => {
-      if (!methodsWithBody.has(request.method) || !hasBody(request))
-        return acceptBody(request, new Uint8Array(), undefined, next);
+      if (!methodsWithBody.has(request.method) || !hasBody(request)) return skipBody(request, response, next);
       const path = request.path.toLowerCase().replace(/\/$/, '');
       if (publicPaths.has(path)) return readCredentials(request, response, next);
       if (longReportPaths.has(path)) return readLongReport(request, response, next);
-      const read = streamPaths.test(path)
-        ? skipBody
-        : path.startsWith('/v1/auth/')
-          ? readCredentials
-          : changesetPaths.test(path)
-            ? readChangeset
-            : readDefault;
+      const read = readerAfterAdmission(path);
       admit(request as ContextRequest).then(
         () => read(request, response, next),
         (error: unknown) => (error instanceof Rejected ? deferRejection(request, response, error, next) : next(error)),
@@ -110,9 +108,11 @@ function bodyReader(limits: ReaderLimits): RequestHandler {
       return sendProblem(request, response, bodyRejection(unsupportedEncodingError, limits));
     sendContinue(request, response);
     const stopTimeout = startBodyTimeout(request, response);
-    if (contentLength(request) === 0) rejectWhenTooLarge(request, response, limits);
+    const isLengthUnknown = contentLength(request) === 0;
+    if (isLengthUnknown) rejectWhenTooLarge(request, response, limits);
     read(request, response, (error?: unknown) => {
-      if (!stopTimeout() || response.headersSent) return;
+      const isInTime = stopTimeout();
+      if (!isInTime || response.headersSent) return;
       if (error) return sendProblem(request, response, bodyRejection(error, limits));
       parse(request, response, next, limits);
     });
@@ -177,6 +177,7 @@ function parse(request: Request, response: Response, next: NextFunction, limits:
   accept(body);
 }
 
+/** Stores the body and the request's fingerprint, by which a retry with the same Idempotency-Key is recognized. */
 function acceptBody(request: Request, bytes: Uint8Array, body: unknown, next: NextFunction): void {
   request.body = body;
   const { context } = request as ContextRequest;

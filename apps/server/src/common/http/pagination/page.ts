@@ -56,18 +56,19 @@ export interface Page<Item> {
 }
 
 /** A cursor holds the position of the last item, so pagination is stable while items are added and deleted. */
-export const encodeCursor = (positionOf: readonly (string | number)[]): string =>
-  Buffer.from(JSON.stringify(positionOf)).toString('base64url');
+export const encodeCursor = (position: readonly (string | number)[]): string =>
+  Buffer.from(JSON.stringify(position)).toString('base64url');
 
+/** Returns the parts of the cursor's position, and rejects unless there are `length` of them. */
 export function decodeCursor(cursor: string, length: number): readonly string[] {
   try {
-    const positionOf: unknown = JSON.parse(Buffer.from(cursor, 'base64url').toString('utf8'));
+    const position: unknown = JSON.parse(Buffer.from(cursor, 'base64url').toString('utf8'));
     if (
-      Array.isArray(positionOf) &&
-      positionOf.length === length &&
-      positionOf.every((part) => ['string', 'number'].includes(typeof part))
+      Array.isArray(position) &&
+      position.length === length &&
+      position.every((part) => ['string', 'number'].includes(typeof part))
     ) {
-      return positionOf.map(String);
+      return position.map(String);
     }
   } catch {
     // Not valid JSON: rejected below.
@@ -136,10 +137,12 @@ export async function toTimedPage<Item>(
   { count, deadline, ...limits }: PageLimits & { readonly count: number; readonly deadline: Deadline },
   positionOf: (item: Item) => readonly (string | number)[],
 ): Promise<Page<Item>> {
-  const [pageEnd, slicer] = [Deadline.after(deadline.remainingMs / 4), new TimeSlicer()];
+  const pageEnd = Deadline.after(deadline.remainingMs / 4);
+  const slicer = new TimeSlicer();
   const computed: Item[] = [];
   for await (const item of source) {
-    if (computed.push(item) === limits.limit || pageEnd.isExpired) break;
+    computed.push(item);
+    if (computed.length === limits.limit || pageEnd.isExpired) break;
     await slicer.next();
   }
   const { items } = toPage(computed, limits, (item) => item, positionOf);

@@ -31,11 +31,12 @@ export class StrictValidationPipe implements PipeTransform {
     if (type === 'param') return checkPathParameter(value, data);
     if (primitives.has(metatype) || type === 'custom') return value;
     const dto = metatype as Type<object>;
-    const location = type === 'body' ? ('pointer' as const) : ('parameter' as const);
-    if (location === 'pointer' && !isPlainObject(value)) {
+    const isBody = type === 'body';
+    const location: ErrorLocation = isBody ? 'pointer' : 'parameter';
+    if (isBody && !isPlainObject(value)) {
       reject('validation-failed', { errors: [{ pointer: '', message: 'must be a JSON object' }] });
     }
-    if (location === 'parameter' && isEmpty(value) && allowsEmpty(dto)) return new dto();
+    if (!isBody && isEmpty(value) && allowsEmpty(dto)) return new dto();
     const allowedFields = knownFields(dto);
     const unknownFields = Object.keys(value ?? {}).filter((name) => !allowedFields.has(name));
     const fields = Object.fromEntries(
@@ -43,7 +44,7 @@ export class StrictValidationPipe implements PipeTransform {
         .filter(([name]) => allowedFields.has(name))
         .map(([name, field]) => [name, withoutSurplusItems(field, allowedFields.get(name))]),
     );
-    const instance = location === 'pointer' ? Object.assign(new dto(), fields) : plainToInstance(dto, fields);
+    const instance = isBody ? Object.assign(new dto(), fields) : plainToInstance(dto, fields);
     const failures = allowedFields.size > 0 ? validateSync(instance, validatorOptions) : [];
     const errors = [
       ...unknownFields.map((name) => inputError(name, location, 'unknown', 'is not recognized')),
@@ -103,6 +104,7 @@ function isEmpty(value: unknown): boolean {
 const isPlainObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+/** How an error names its field: with a JSON Pointer into the body, or as a query parameter. */
 type ErrorLocation = 'pointer' | 'parameter';
 
 const inputError = (name: string, location: ErrorLocation, keyword: string, message: string): InputError =>

@@ -22,7 +22,10 @@ export class ForeignWriteError extends Error {
 const largeBatchBytes = 4 * 1024 ** 2;
 const partBytes = 1024 ** 2;
 
-/** Yields deletions, then writes, then redactions. Multiple changes to a current row collapse into the last one. */
+/**
+ * Yields deletions, then writes, then redactions, which remove values from older history rows. Multiple changes to a
+ * current row collapse into the last one.
+ */
 function* rowStatements(groups: readonly PendingGroup[], isLarge: boolean): Generator<BulkStatement> {
   const latestChanges = new Map<PersisterTable, Map<string, PendingRow>>();
   const history = new Map<PersisterTable, object[]>();
@@ -33,9 +36,8 @@ function* rowStatements(groups: readonly PendingGroup[], isLarge: boolean): Gene
   }
   const upserts: (readonly [PersisterTable, readonly object[]])[] = [];
   for (const [table, rows] of latestChanges) {
-    const [removed, upserted] = [true, false].map((deleted) =>
-      [...rows.values()].filter((pending) => pending.deleted === deleted).map(({ row }) => row),
-    ) as [object[], object[]];
+    const removed = [...rows.values()].filter(({ deleted }) => deleted).map(({ row }) => row);
+    const upserted = [...rows.values()].filter(({ deleted }) => !deleted).map(({ row }) => row);
     if (removed.length > 0) yield table.delete(removed);
     if (upserted.length > 0) upserts.push([table, upserted]);
   }
@@ -45,13 +47,15 @@ function* rowStatements(groups: readonly PendingGroup[], isLarge: boolean): Gene
 }
 
 function* splitRows(table: PersisterTable, rows: readonly object[]): Generator<readonly object[]> {
-  let [part, bytes] = [[] as object[], 0];
+  let part: object[] = [];
+  let bytes = 0;
   for (const row of rows) {
     part.push(row);
     bytes += estimateBytes({ table, row });
     if (bytes < partBytes) continue;
     yield part;
-    [part, bytes] = [[], 0];
+    part = [];
+    bytes = 0;
   }
   if (part.length > 0) yield part;
 }
@@ -73,7 +77,9 @@ async function send(
 }
 
 interface BatchOptions {
+  /** Whether to commit synchronously. */
   readonly durable: boolean;
+  /** The number of log entries for which command outcomes are kept. */
   readonly windowLength: number;
   readonly extraStatements?: readonly BulkStatement[];
   /** Disables the statement timeout. */
@@ -82,6 +88,7 @@ interface BatchOptions {
   readonly onProgress?: () => void;
 }
 
+/** Yields every statement except COMMIT. `writeBatch` relies on `advanceMeta` being the second. */
 function* transactionStatements(
   groups: readonly PendingGroup[],
   { position, membership }: PendingGroup,
@@ -117,7 +124,7 @@ export async function writeBatch(
     isLarge,
     options.onProgress,
   );
-  const metaUpdate = outcomes[1];
+  const [_begin, metaUpdate] = outcomes;
   // Check this first: if another process has written, that is the cause of any other failure.
   if (metaUpdate?.status === 'fulfilled' && metaUpdate.value.rowCount !== 1) throw new ForeignWriteError(expectedIndex);
   for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;

@@ -23,12 +23,15 @@ type RequiredOptions = 'windowLength' | 'onFatal' | 'onDurable' | 'log';
  * synchronous commit covers them, and every new connection first reads the database's applied index and resumes from
  * there. Even a commit whose acknowledgement was lost is not written twice, because each transaction advances the
  * applied index only from the value that this node expects.
+ *
+ * An entry is "sent" or "flushed" once any commit has made it visible, and "durable" once a synchronous commit covers it.
  */
 export class Persister {
   readonly #options: PersisterOptions;
   readonly #rows: PendingRows;
   readonly #queue = new PersisterQueue();
   readonly #flushWaiters = new IndexWaiters();
+  /** Wakes the write loop while it has nothing to do. */
   readonly #workAlarm: Alarm;
   /** Cuts short the wait for a batch to accumulate. */
   readonly #batchAlarm: Alarm;
@@ -51,7 +54,9 @@ export class Persister {
   #batchRowLimit: number;
   #lastError: string | null = null;
   #isDiskFull = false;
+  /** Set when `stop` is called. The write loop then writes the remaining rows. */
   #isStopping = false;
+  /** Set when `stop` has finished waiting. The write loop then ends, even with rows left. */
   #isAborted = false;
   #failure: Error | undefined;
 
@@ -225,11 +230,14 @@ export class Persister {
   /** Waits for a batch to accumulate, because round trips cost more than rows. */
   async #waitForBatch(): Promise<void> {
     const { batchDelayMs, batchTargetEntries, clock } = this.#options;
-    const [unsent, pauseMs] = [this.#queue.unsentEntries, this.#batchStartedAtMs + batchDelayMs - clock.monotonic()];
-    if (pauseMs <= 0 || this.#flushWaiters.size > 0 || this.#isSyncRequested || this.#isStopping) return;
+    const unsent = this.#queue.unsentEntries;
+    const pauseMs = this.#batchStartedAtMs + batchDelayMs - clock.monotonic();
+    const isUrgent = this.#flushWaiters.size > 0 || this.#isSyncRequested || this.#isStopping;
+    if (pauseMs <= 0 || isUrgent) return;
     if (unsent > 0 && unsent < batchTargetEntries) await this.#batchAlarm.sleep(pauseMs);
   }
 
+  /** Opens a session, and resumes the queue from the database's applied index. Throws if that is impossible. */
   async #connect(): Promise<DatabaseSession> {
     const session = await DatabaseSession.open(this.dataSource, 'config-guardian persister', () =>
       this.#workAlarm.ring(),
@@ -260,7 +268,8 @@ export class Persister {
     this.#isDiskFull = false;
     this.#batchRowLimit = Math.min(this.#options.maxBatchRows, this.#batchRowLimit * 2);
     const index = this.#queue.sentIndex;
-    const now = (this.#batchStartedAtMs = this.#options.clock.monotonic());
+    const now = this.#options.clock.monotonic();
+    this.#batchStartedAtMs = now;
     if (durable) {
       this.#queue.dropSent();
       this.#durableIndex = index;

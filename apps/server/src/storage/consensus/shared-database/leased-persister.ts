@@ -45,6 +45,10 @@ const retryDelayMs = 100;
  * Writes the shared tables while this replica holds the lease. Every replica keeps its applied changes until the tables
  * contain them and a standby has confirmed that, so the next lease holder can resume immediately from the tables'
  * position.
+ *
+ * The lease holder writes through an ordinary `Persister`, here called the writer. The other replicas only poll the
+ * tables' position, which is the log index up to which the tables are written.
+ *
  * It is safe for two replicas to believe that they hold the lease. Each transaction advances the tables only from the
  * position that its writer expects, so only one succeeds, and both would have written the same rows.
  */
@@ -60,6 +64,7 @@ export class LeasedPersister {
   /** The tables' position when they were last read or written. */
   #tablesIndex = 0;
   #writer: Persister | undefined;
+  /** Makes `#write` abandon the current writer. */
   #abortWriter: ((reason: Error) => void) | undefined;
   /** The highest index that has been passed to the writer. */
   #enqueuedIndex = 0;
@@ -174,10 +179,10 @@ export class LeasedPersister {
     }
   }
 
-  /** Polls the tables' position until this replica acquires the lease. */
+  /** Reads the tables' position once, and waits for the next poll. */
   async #follow(): Promise<void> {
     const session = await this.#connect();
-    this.#updatePosition(await readDurableIndex(session), true);
+    this.#recordDurable(await readDurableIndex(session));
     await this.#alarm.sleep(this.#flushWaiters.size > 0 ? fastPollIntervalMs : pollIntervalMs);
   }
 
@@ -196,15 +201,15 @@ export class LeasedPersister {
       windowLength: this.options.windowLength,
       batchDelayMs,
       log: this.options.log,
-      onDurable: (durable) => this.#updatePosition(durable, true),
+      onDurable: (durable) => this.#recordDurable(durable),
       onBatch: (batch) => {
-        this.#updatePosition(batch.to, false);
+        this.#recordVisible(batch.to);
         this.options.onBatch?.(batch);
       },
       onFatal: onWriterFailure,
       checkSession: (session) => this.#requireAppliedEntries(session),
     });
-    this.#updatePosition(index, false);
+    this.#recordVisible(index);
     writer.start({ ...emptyPosition, index });
     this.#writer = writer;
     this.#abortWriter = onWriterFailure;
@@ -219,7 +224,10 @@ export class LeasedPersister {
     else await stopped;
   }
 
-  /** A write by another replica is not fatal: the next attempt reads the tables' new position. */
+  /**
+   * A write by another replica and a change of the primary are not fatal: the next attempt reads the tables' new position.
+   * If the tables have rolled back, the next attempt reloads the state. Any other failure is fatal.
+   */
   async #afterFailure(failure: Error): Promise<void> {
     if (failure instanceof ForeignWriteError || failure instanceof PrimaryChanged)
       return this.#alarm.sleep(retryDelayMs);
@@ -227,7 +235,10 @@ export class LeasedPersister {
     if (index !== undefined && index >= this.#durableIndex) this.options.onFatal(failure);
   }
 
-  /** Only the log decides to reload the state, because this session may have reached a former primary. */
+  /**
+   * Stops the writer if the session's server lacks entries that this replica has applied. The state is not reloaded here,
+   * because the session may have reached a former primary. Only the log makes that decision.
+   */
   async #requireAppliedEntries(session: DatabaseSession): Promise<void> {
     if (await this.options.hasLostEntries(session))
       throw new PrimaryChanged('its log lacks entries that this replica applied');
@@ -238,6 +249,7 @@ export class LeasedPersister {
     this.options.onBehind(reason);
   }
 
+  /** Passes on the entries of the group that the writer does not have yet. */
   #passToWriter({ applied, position, membership }: AppliedGroup): void {
     const first = applied[0]?.index ?? 0;
     const missing = applied.slice(Math.max(0, this.#enqueuedIndex + 1 - first));
@@ -246,12 +258,19 @@ export class LeasedPersister {
     this.#enqueuedIndex = position.index;
   }
 
-  #updatePosition(index: number, isDurable: boolean): void {
+  /** The tables show everything up to `index`, although a failover could still lose it. */
+  #recordVisible(index: number): void {
     this.#lastError = null;
     this.#tablesIndex = index;
     this.#flushWaiters.resolveUpTo(index);
-    // An equal index is reported too. It may be the one that the state was loaded at, and no write may ever follow it.
-    if (!isDurable || index < this.#durableIndex) return;
+  }
+
+  /** The tables durably contain everything up to `index`, so those groups are dropped from memory. */
+  #recordDurable(index: number): void {
+    this.#recordVisible(index);
+    // `onDurable` is also called for an unchanged index, because no write may ever follow the index that the state was
+    // loaded at.
+    if (index < this.#durableIndex) return;
     this.#durableIndex = index;
     const remainingGroups = this.#groups.filter(({ position }) => position.index > index);
     this.#groups = remainingGroups;

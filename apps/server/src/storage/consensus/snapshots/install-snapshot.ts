@@ -60,7 +60,8 @@ export async function installSnapshot(
       if (isReplaced) await session.query(`DELETE FROM ${quote(name)}`);
     }
     const machine = new StateMachine(registry, { windowLength });
-    const batches = new RowBatches(dataSource, registry, session, !newOwner && previousIndex !== 0);
+    const hasOlderHistory = !newOwner && previousIndex !== 0;
+    const batches = new RowBatches(dataSource, registry, session, hasOlderHistory);
     const header = await loadSnapshotFiles(batches, directory, machine);
     verifySnapshot(header, snapshot.index, machine);
     machine.restore(header, snapshot.membership);
@@ -101,6 +102,7 @@ async function loadSnapshotFiles(
     await batches.add(table, row, line.length);
   }
   await batches.write();
+  // If the file was empty, there is no header, and `parseHeader` throws.
   return parseHeader(header && JSON.stringify(header));
 }
 
@@ -114,7 +116,7 @@ function verifySnapshot(header: SnapshotHeader, index: number, machine: StateMac
 /** Buffers rows one table at a time and writes them in bulk. */
 class RowBatches {
   readonly #tables: ReadonlyMap<string, PersisterTable>;
-  #name = '';
+  #tableName = '';
   #rows: object[] = [];
   #chars = 0;
 
@@ -135,17 +137,17 @@ class RowBatches {
 
   async add(table: string, row: object, chars: number): Promise<void> {
     const isFull = this.#rows.length >= maxRows || this.#chars >= maxChars;
-    if (table !== this.#name || isFull) await this.write();
-    this.#name = table;
+    if (table !== this.#tableName || isFull) await this.write();
+    this.#tableName = table;
     this.#rows.push(row);
     this.#chars += chars;
   }
 
   async write(): Promise<void> {
-    const [rows, table] = [this.#rows, this.#tables.get(this.#name)];
+    const [rows, table] = [this.#rows, this.#tables.get(this.#tableName)];
     if (rows.length === 0) return;
     if (!table)
-      throw new InvalidSnapshotError(`the snapshot contains table ${this.#name}, which is unknown to this build`);
+      throw new InvalidSnapshotError(`the snapshot contains table ${this.#tableName}, which is unknown to this build`);
     this.#rows = [];
     this.#chars = 0;
     const { text, values } = table.kind === 'history' ? table.writeMissing(rows) : table.write(rows);

@@ -35,6 +35,9 @@ export interface KeyRange {
  * The rows of one current table and their indexes. It knows nothing about commands; a transaction calls `set` and
  * `remove`. An update that leaves the indexed columns unchanged touches no index, and iterating an index needs no key
  * lookups.
+ *
+ * Each row has a slot, which is its fixed position in the `RowStore`, and all indexes map to slots. A non-unique index is
+ * a B-tree whose keys are the encoded index value followed by the primary key.
  */
 export class Table<Row extends VersionedRow = VersionedRow> {
   readonly #store = new RowStore<Row>();

@@ -52,9 +52,9 @@ export async function findRunnableServer(
   };
   const isPackage = isNpmPackage(installedDirectory);
   const isLinked = !isPackage || (await linkLibraries(installedDirectory));
-  const runnable =
-    (isLinked ? await tryAll(binariesIn(installedDirectory)) : undefined) ??
-    (isPackage ? await tryAll(await copyBinaries(installedDirectory, directory)) : undefined);
+  let runnable = isLinked ? await tryAll(binariesIn(installedDirectory)) : undefined;
+  // Only an npm package can be relocated.
+  if (runnable === undefined && isPackage) runnable = await tryAll(await copyBinaries(installedDirectory, directory));
   if (runnable !== undefined) return runnable;
   throw new EmbeddedPostgresError(
     'cannot-execute',
@@ -63,6 +63,7 @@ export async function findRunnableServer(
   );
 }
 
+/** Returns the accounts to try, best first. */
 async function candidateAccounts(cluster: string): Promise<ServerAccount[]> {
   if (process.geteuid?.() !== 0) return hasAccountEntry() ? [currentUser] : [namespacedNobody, currentUser];
   const owner = await ownerOf(cluster);
@@ -99,6 +100,7 @@ function nobodyAccount(): ServerAccount {
   }
 }
 
+/** Returns why the account cannot enter the directory or run the binaries, or undefined if it can. */
 async function tryRunning(
   account: ServerAccount,
   directory: string,
