@@ -37,10 +37,19 @@ export const decodeEntities = (text: string): string =>
 
 const quoted = (input: string): string => `“${escapeChatText(input)}”`;
 
-/** Formats an event as a human-readable chat message. */
+/** Formats an event as a human-readable chat message. A part that does not apply to the event is an empty string. */
 export function formatChatMessage(event: WebhookEvent, names: ChatNames, link?: string): string {
   const warning = event.rollout?.untested === undefined ? '' : 'Published untested: ';
-  return `${warning}${describeEvent(event, names)}${endingOf(event)}${describeRestore(event)}${describeWayOut(event)}${describeApprovers(names)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+  return [
+    warning,
+    describeEvent(event, names),
+    endSentence(event),
+    adviseOnWorsenedHealth(event),
+    adviseOnHeldRestarts(event),
+    describeApprovers(names),
+    describeStoppedSchedules(names),
+    link === undefined ? '' : ` <${link}|View in the console>`,
+  ].join('');
 }
 
 const describeApprovers = ({ approvers = [] }: ChatNames): string =>
@@ -51,11 +60,11 @@ function describeStoppedSchedules({ stoppedSchedules: titles = [] }: ChatNames):
   return titles.length === 0 ? '' : `\nOutdated and no longer scheduled: ${formatList(titles.map(quoted))}.`;
 }
 
-/** After a rotation, or a change of a shared config, that command prints the one that helps. */
+/** If the cause is a rotation or a shared config, `cg restore` prints the command to run instead. */
 const adviseRestore = (projectId: string): string =>
   `\nFor the way back to the last good values, run \`cg restore --last-good -p ${projectId}\`.`;
 
-function describeRestore({ type, projectId, health }: WebhookEvent): string {
+function adviseOnWorsenedHealth({ type, projectId, health }: WebhookEvent): string {
   if (type !== 'health.worsened' || !health) return '';
   const { suspects, lessLikely = [] } = health.failure;
   if (suspects.length > 0) return adviseRestore(projectId);
@@ -64,7 +73,7 @@ function describeRestore({ type, projectId, health }: WebhookEvent): string {
 
 const formatChanges = (indexes: readonly number[]): string => formatList(indexes.map((index) => `change ${index}`));
 
-function describeWayOut({ projectId, restarts }: WebhookEvent): string {
+function adviseOnHeldRestarts({ projectId, restarts }: WebhookEvent): string {
   if (!restarts) return '';
   const { state, stop, changes, laterChanges = [] } = restarts;
   if (state !== 'stopped') return `\n${adviseOnBlockers(restarts).join(' ')}`;
@@ -77,7 +86,8 @@ function describeWayOut({ projectId, restarts }: WebhookEvent): string {
   return laterChanges.length === 0 ? undo : `${undo} Published since: ${formatChanges(laterChanges)}.`;
 }
 
-function endingOf({ request, rollout, health, restarts }: WebhookEvent): string {
+/** Ends the sentence of `describeEvent` with the event's note or reason, or else with a period. */
+function endSentence({ request, rollout, health, restarts }: WebhookEvent): string {
   if (request?.note) return `: ${quoted(truncate(request.note, maxNoteLength))}`;
   const sentences = [
     rollout?.reason ?? health?.failure.message ?? (restarts && `${restarts.app}: ${restarts.text}`) ?? '',
@@ -89,6 +99,7 @@ function endingOf({ request, rollout, health, restarts }: WebhookEvent): string 
   return reason === '' ? '.' : `: \`${reason}\``;
 }
 
+/** Returns the message's first sentence, without its final punctuation. */
 function describeEvent(
   { type, changes = [], request, rollout, protection, safeguards, secret, namedKey, health }: WebhookEvent,
   { actor, projects }: ChatNames,
@@ -155,10 +166,11 @@ function describeEvent(
   }
 }
 
-const describeSuspects = ([first, ...others]: readonly number[]): string =>
-  first === undefined
-    ? 'is failing'
-    : `got worse after change ${first}${others.length === 0 ? '' : ` and ${formatCount(others.length, 'other change')}`}`;
+function describeSuspects([first, ...others]: readonly number[]): string {
+  if (first === undefined) return 'is failing';
+  const otherChanges = others.length === 0 ? '' : ` and ${formatCount(others.length, 'other change')}`;
+  return `got worse after change ${first}${otherChanges}`;
+}
 
 const describeRotation = (secret: WebhookEvent['secret']): string =>
   `${secret?.isUndo ? 'undid the rotation of' : 'rotated'} the secret \`${secret?.name ?? ''}\``;

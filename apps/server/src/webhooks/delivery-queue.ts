@@ -41,6 +41,9 @@ const shortPauseMs = 2_000;
  * wait separately for their retry. Only one batch of events is held in memory, however far behind the receiver is.
  * Nothing is sent during a pause that the receiver requested with Retry-After. Afterwards, deliveries that were
  * throttled or became due during the pause go first, which preserves the order.
+ *
+ * A delivery is all messages for one log entry, and is identified by that entry's index. It is pending while it waits
+ * for a retry. Times are ISO 8601 strings in UTC, which are compared as strings.
  */
 export class DeliveryQueue {
   #webhookModIndex: number;
@@ -49,9 +52,11 @@ export class DeliveryQueue {
   #failingSince: string | null;
   #pausedUntil: string | null;
   #disableReason: 'gone' | 'failing' | undefined;
+  /** The events that wait for their first attempt. */
   #queue: WebhookEvent[] = [];
   /** The index up to which the history has been read. */
   #cursor: number;
+  /** Whether the log had entries beyond `#cursor` when the last batch was read. */
   #hasMore = false;
   readonly #pendingRetries = new Map<number, Delivery>();
   /** The messages of pending deliveries that a retry can skip. A new leader sends them again, with the same IDs. */
@@ -60,6 +65,7 @@ export class DeliveryQueue {
   readonly #unrecordedRetries = new Map<number, Delivery>();
   /** The most recent successful first attempts that are not yet recorded in the log. */
   #unrecordedSuccesses: Delivery[] = [];
+  /** The progress that the log has. */
   #recorded: Pick<WebhookProgress, 'position' | 'failingSince' | 'pausedUntil'>;
   readonly #isSending = { firstAttempts: false, retries: false };
 
@@ -130,7 +136,7 @@ export class DeliveryQueue {
 
   /** Starts the deliveries that are due. */
   sendDue(): void {
-    if (!this.#isSending.firstAttempts) void this.#sendNext();
+    if (!this.#isSending.firstAttempts) void this.#sendFirstAttempts();
     if (!this.#isSending.retries) void this.#sendRetries();
   }
 
@@ -180,19 +186,19 @@ export class DeliveryQueue {
     this.#pausedUntil = now;
   }
 
-  get #hasRoom(): boolean {
+  get #mayStartDelivery(): boolean {
     return this.#pendingRetries.size < maxPendingDeliveries && !this.#isCatchingUp;
   }
 
-  async #sendNext(): Promise<void> {
+  async #sendFirstAttempts(): Promise<void> {
     this.#isSending.firstAttempts = true;
-    for (let [event] = this.#queue; event && this.#canSend && this.#hasRoom; [event] = this.#queue) {
+    for (let [event] = this.#queue; event && this.#canSend && this.#mayStartDelivery; [event] = this.#queue) {
       const { index } = event;
       const entryEvents = this.#queue.filter((queued) => queued.index === index);
       const subscribed = entryEvents.flatMap((entryEvent) => this.context.eventFor(entryEvent) ?? []);
       if (subscribed.length > 0) {
         const type = deliveryTypeOf(subscribed);
-        const delivery = this.#recordAttempt({ index, type, attempts: 0 }, await this.#postAll(index, subscribed));
+        const delivery = this.#noteAttempt({ index, type, attempts: 0 }, await this.#postAll(index, subscribed));
         if (isPending(delivery)) this.#unrecordedRetries.set(index, delivery);
         else this.#unrecordedSuccesses = [...this.#unrecordedSuccesses, delivery].slice(-maxRetainedDeliveries);
       }
@@ -209,9 +215,9 @@ export class DeliveryQueue {
     this.#isSending.retries = true;
     for (let due = this.#nextDue(); due && this.#canSend; due = this.#nextDue()) {
       const events = await this.context.findEvents(due).catch(() => 'unavailable' as const);
-      // The next round retries.
+      // The history cannot be read now. The next call of `sendDue` tries again.
       if (events === 'unavailable') break;
-      const delivery = events ? this.#recordAttempt(due, await this.#postAll(due.index, events)) : this.#giveUp(due);
+      const delivery = events ? this.#noteAttempt(due, await this.#postAll(due.index, events)) : this.#giveUp(due);
       this.#unrecordedRetries.set(due.index, delivery);
     }
     this.#isSending.retries = false;
@@ -256,7 +262,7 @@ export class DeliveryQueue {
   }
 
   /** Updates the failure state and retry schedule from the result of an attempt. */
-  #recordAttempt(
+  #noteAttempt(
     { index, type, attempts: previousAttempts }: Pick<Delivery, 'index' | 'type' | 'attempts'>,
     { result, pauseMs, durationMs }: AttemptResult,
   ): Delivery {

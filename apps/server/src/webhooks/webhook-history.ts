@@ -10,11 +10,17 @@ import type { WebhookScope } from './webhook-scope.rules';
 
 const timeoutMs = 10_000;
 
-/** Matches the row `h` if it belongs to the range's project, or to a consumer of one of its shared configs. */
+/**
+ * Matches the row `h` if it belongs to the range's project, or to a consumer of one of its shared configs. The query
+ * below defines `h` and `ranges`.
+ */
 const isOfProjectOrConsumerSql = `(h.project_id = ranges.project_id OR (
   SELECT true FROM config_revisions WHERE project_id = h.project_id AND source_project_id = ranges.project_id LIMIT 1))`;
 
-/** Finds the projects that may have new events in a single query, because most have none. */
+/**
+ * Finds the projects that may have new events in a single query, because most have none. $1 and $2 are parallel arrays:
+ * the projects, and the log index after which to look in each. `ordinal` is a position in them, starting at 1.
+ */
 const projectsWithEventsSql = `
   SELECT ordinal FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS ranges (project_id, after, ordinal)
   WHERE EXISTS (SELECT FROM config_revisions r WHERE r.project_id = ranges.project_id AND r.mod_index > ranges.after)
@@ -24,7 +30,10 @@ const projectsWithEventsSql = `
     OR EXISTS (SELECT FROM health_events h WHERE h.index > ranges.after AND ${isOfProjectOrConsumerSql})
     OR EXISTS (SELECT FROM restart_stops h WHERE h.index > ranges.after AND ${isOfProjectOrConsumerSql})`;
 
-/** A purged environment has no row in the state, but its last events may still need to be delivered. */
+/**
+ * Finds the environments that were deleted or purged within each range. Their last events may still need to be
+ * delivered, but a purged environment has no row in the state. The parameters and `ordinal` are as above.
+ */
 const removedEnvironmentsSql = `
   SELECT ordinal, subject_id
   FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS ranges (project_id, after, ordinal)
@@ -63,7 +72,10 @@ export class WebhookHistory {
         if (range) batches.set(range, await readProjectEvents(transaction, range));
       }
       const batchOf = (range: EventRange): EventBatch => batches.get(range) ?? { events: [], upTo: range.upTo };
-      return plans.map((plan) => (plan.isMerged ? mergeBatches : onlyBatch)(plan.ranges.map(batchOf)));
+      return plans.map((plan) => {
+        const planBatches = plan.ranges.map(batchOf);
+        return plan.isMerged ? mergeBatches(planBatches) : onlyBatch(planBatches);
+      });
     });
   }
 
@@ -133,6 +145,10 @@ async function findRemovedEnvironments(
 
 const onlyBatch = ([batch]: readonly EventBatch[]): EventBatch => batch as EventBatch;
 
+/**
+ * Merges the batches of a project and its environments, up to the index that all of them have reached. Within a log
+ * entry, events about a rollout or a failure (which have a subject ID) stay separate, and the others become one event.
+ */
 function mergeBatches(batches: readonly EventBatch[]): EventBatch {
   const upTo = Math.min(...batches.map((batch) => batch.upTo));
   const entries = new Map<number, WebhookEvent[]>();

@@ -30,6 +30,11 @@ const maxWebhooksPerCommand = 50;
 export const attemptOutcomes = ['accepted', 'refused', 'unanswered'] as const;
 type AttemptOutcome = (typeof attemptOutcomes)[number];
 
+function outcomeOf(result: AttemptResult['result']): AttemptOutcome {
+  if (isAccepted(result)) return 'accepted';
+  return isResponse(result) ? 'refused' : 'unanswered';
+}
+
 /**
  * Delivers webhooks on the leader. It reads events from PostgreSQL, not from `DomainEvents`. Progress is recorded in
  * the log up to ten seconds later, so after a leader change some messages are sent again with the same IDs.
@@ -116,8 +121,10 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
       isActive: () => isCurrent() && webhook()?.disabledReason === null && this.#isLeaderIn(term),
       eventFor: (event) => {
         const types = webhook()?.events.split(',') ?? [];
-        const isRepetitive = event.finishesRollout && types.includes('rollout.finished');
-        if (isRepetitive && isChatFormat(webhook()?.format)) return undefined;
+        // A chat gets one message for a finished rollout, and not another for the publication in the same log entry.
+        const repeatsRolloutFinished = event.finishesRollout && types.includes('rollout.finished');
+        if (repeatsRolloutFinished && isChatFormat(webhook()?.format)) return undefined;
+        // A subscription does not cover the events about the webhook itself, such as its own `webhook.disabled`.
         return eventFor(event, ({ type, webhookId: subjectId }) => subjectId !== webhookId && types.includes(type));
       },
       post: (event) => this.#post(webhookId, event),
@@ -147,7 +154,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     const outcome = await this.requests.post(url, headers, body);
     const durationMs = Math.round(performance.now() - startedAt);
     const { result, pauseMs } = outcome;
-    this.attempts[isAccepted(result) ? 'accepted' : isResponse(result) ? 'refused' : 'unanswered'] += 1;
+    this.attempts[outcomeOf(result)] += 1;
     // Start the next round now, so that the pause is recorded and survives a leader change.
     if (pauseMs !== undefined) this.tasks.wake();
     return { ...outcome, durationMs };
@@ -173,6 +180,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     this.#isReading = true;
     try {
       const batches = await this.history.read(drained.map(({ range }) => range));
+      // The flag is cleared first, because `receive` can ask for the next batch immediately.
       this.#isReading = false;
       drained.forEach(({ queue }, i) =>
         queue.receive(batches[i] ?? { events: [], upTo: queue.nextReadIndex ?? upTo }, upTo),

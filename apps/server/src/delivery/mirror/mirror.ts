@@ -17,12 +17,17 @@ const tickMs = 500;
 const checkIntervalMs = 5_000;
 /** Above this many pending changes, rescanning the state is cheaper than buffering them. */
 const maxPending = 10_000;
+/** Lower than every log index. */
+const beforeAllChanges = -1;
 
 /**
  * Mirrors configs to Redis. Only the leader writes, once per change, and a new leader continues from the mirror's
  * position. If two nodes both believe they are the leader, Redis rejects stale writes by their log index. Recovery is
  * the same after any failure: read the index up to which the mirror is complete, and write everything that changed
  * since.
+ *
+ * The work is done in rounds, which never overlap. One begins after each change and every `tickMs`. It catches up if
+ * necessary, writes the buffered changes, and advances the mirror's position: the log index up to which it is complete.
  */
 @Injectable()
 export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
@@ -37,12 +42,15 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
    */
   #stage: 'behind' | 'copying' | 'current' = 'behind';
   #isRebuildRequested = false;
+  /** Counts the rebuilds in Redis, which rejects the writes of an earlier generation. */
   #generation = '';
+  /** The log index up to which the mirror is complete. */
   #index = 0;
   #upToDateAt = performance.now();
   #checkedAt = 0;
   #writtenChanges = 0;
   #rebuilds = 0;
+  /** Set while Redis contains the mirror of another cluster. */
   #foreignClusterId: string | null = null;
   #round: Promise<void> | undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -126,7 +134,9 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #isUninterrupted = (): boolean => this.#stage !== 'behind';
 
   #reset(): void {
-    [this.#stage, this.#pending, this.#inFlight] = ['behind', new Map(), 0];
+    this.#stage = 'behind';
+    this.#pending = new Map();
+    this.#inFlight = 0;
   }
 
   #scheduleRound(): void {
@@ -170,23 +180,27 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
       this.logger.warn({ clusterId: position.clusterId }, "Redis contains another cluster's mirror, not writing to it");
     this.#foreignClusterId = isForeign ? position.clusterId : null;
     if (isForeign) return;
+    // The mirror may have changes that this cluster lacks, as after a backup was restored or a database failover.
     const hasOtherHistory = position.index > this.node.applied.value || this.node.isLostIndex(position.index);
     const isRebuild = this.#isRebuildRequested || hasOtherHistory;
     if (isRebuild && !this.#isRebuildRequested) position = await store.claim(clusterId, true);
     this.#generation = position.generation;
     // Buffer changes from here on, so that none is missed while the state is being scanned.
-    [this.#stage, this.#pending] = ['copying', new Map()];
+    this.#stage = 'copying';
+    this.#pending = new Map();
     const index = this.node.applied.value;
-    const since = isRebuild ? -1 : position.index;
+    const since = isRebuild ? beforeAllChanges : position.index;
     for (const batch of changesSince(() => this.node.machine.state, since)) {
       this.#writtenChanges += await store.write(this.#generation, batch, isRebuild);
       await yieldToEventLoop();
     }
     await this.#dropDeleted(store, index, isRebuild);
     await store.advance(this.#generation, index, this.#isUninterrupted);
-    [this.#stage, this.#index] = ['current', Math.max(index, position.index)];
+    this.#stage = 'current';
+    this.#index = Math.max(index, position.index);
     if (!isRebuild) return;
-    [this.#isRebuildRequested, this.#rebuilds] = [false, this.#rebuilds + 1];
+    this.#isRebuildRequested = false;
+    this.#rebuilds += 1;
     this.logger.info({ index, generation: this.#generation }, 'rebuilt the Redis mirror');
   }
 
@@ -211,10 +225,12 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
   async #flush(store: MirrorStore): Promise<void> {
     const changes = [...this.#pending.values()];
     const index = this.node.applied.value;
-    [this.#pending, this.#inFlight] = [new Map(), changes.length];
+    this.#pending = new Map();
+    this.#inFlight = changes.length;
     for (const batch of toBatches(changes)) this.#writtenChanges += await store.write(this.#generation, batch);
     await store.advance(this.#generation, index, this.#isUninterrupted);
-    [this.#index, this.#inFlight] = [index, 0];
+    this.#index = index;
+    this.#inFlight = 0;
   }
 
   /** Nothing is pending, so the mirror is complete up to the applied index, unless Redis has lost data. */

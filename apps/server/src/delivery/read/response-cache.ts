@@ -95,6 +95,9 @@ class BoundedCache<Key extends object | string> {
 /**
  * Caches responses by the object identity of their row or revision. Rows and revisions are immutable (a new version is
  * a new object), so entries never go stale. Entries for deleted objects are evicted when the cache is full.
+ *
+ * A revision is any object that stands for one state of a project, or of a selection of its configs. Responses to
+ * Spring's protocol are the exception: they are cached by their request, and checked on each use.
  */
 @Injectable()
 export class ResponseCache {
@@ -151,6 +154,9 @@ export class ResponseCache {
     return response;
   }
 
+  /**
+   * Renders and caches a response. `rows` collects the configs that rendering looks up, which determine its version.
+   */
   #buildSpring(projectId: string, { request, id }: SpringTarget, find: FindConfig): CachedResponse {
     const rows = new Map<string, ServedConfig | undefined>();
     const get = (key: string) => {
@@ -164,7 +170,8 @@ export class ResponseCache {
       const body = unpooledFromString(text);
       const lookups = [...rows].map(([key, row]) => [key, this.#serialOf(row)] as const);
       const etag = `"${shortHash(version() + id)}"`;
-      return this.#springResponses.add(projectId + id, etag, body, !!request.resource, { lookups, isRejection });
+      const isText = Boolean(request.resource);
+      return this.#springResponses.add(projectId + id, etag, body, isText, { lookups, isRejection });
     };
     try {
       return add(springResponse({ get }, request, version));
@@ -174,6 +181,7 @@ export class ResponseCache {
     }
   }
 
+  /** Returns 0 for a missing config. */
   #serialOf(row: ServedConfig | undefined): number {
     if (!row) return 0;
     const serial = this.#rowSerials.get(row);

@@ -14,7 +14,7 @@ import type { ApiKeysDto, UsedApiKeyDto } from './instances.dto';
 import { countDistinctInstances } from './instance';
 import { InstancesService } from './instances.service';
 
-type Clients = Awaited<ReturnType<InstancesService['listWithKeyUses']>>;
+type Clients = Awaited<ReturnType<InstancesService['findApiKeyClients']>>;
 type KeyUse = Omit<UsedApiKeyDto, 'hint'>;
 
 /** Lists API keys with their use on all nodes, and refuses to revoke one in use unless the request accepts that. */
@@ -27,7 +27,7 @@ export class ApiKeysService {
   ) {}
 
   async list(projectId: string): Promise<ApiKeysDto> {
-    const clients = await this.instances.listWithKeyUses(projectId);
+    const clients = await this.instances.findApiKeyClients(projectId);
     const items = this.projects.listApiKeys(projectId).map((listed) => {
       const keys = this.#findKeys(projectId, listed.name);
       const currentKeys = keys.filter(({ expiresAt }) => expiresAt === null);
@@ -70,7 +70,7 @@ export class ApiKeysService {
   ): Promise<void> {
     // A leaked key is revoked without waiting for other nodes, and a retry gets its first outcome.
     if (query.accept?.includes('key-in-use') || this.consensus.findStoredOutcome(context)) return;
-    const clients = await this.instances.listWithKeyUses(projectId);
+    const clients = await this.instances.findApiKeyClients(projectId);
     // A rotation without a grace period also revokes the replaced keys.
     const keys = this.#findKeys(projectId, name);
     if (keys.length === 0) return;

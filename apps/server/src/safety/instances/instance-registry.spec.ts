@@ -23,7 +23,7 @@ describe('InstanceRegistry', () => {
   it('lists an instance while it streams, marks it lost for a minute, and then removes it', () => {
     const { registry, time, listed } = aRegistry();
     const onClose = registry.registerStream('p', shop, 'sdk', aStream(5));
-    expect(registry.acknowledge('p', shop, 7)).toBe(true);
+    expect(registry.acknowledge('p', { ...shop, index: 7 })).toBe(true);
     time.now += 3_600 * second;
     expect(listed()).toEqual([['a', 'streaming', 7]]);
     onClose();
@@ -59,13 +59,13 @@ describe('InstanceRegistry', () => {
 
   it('lists an instance that polls, and marks it lost when it stops', () => {
     const { registry, time, listed } = aRegistry();
-    expect(registry.acknowledge('p', shop, 7)).toBe(false);
-    registry.report(grant, shop, 'sdk', 7);
+    expect(registry.acknowledge('p', { ...shop, index: 7 })).toBe(false);
+    registry.report(grant, { ...shop, index: 7 }, 'sdk');
     time.now += 29 * second;
     expect(listed()).toEqual([['a', 'polling', 7]]);
     time.now += second;
     expect(listed()).toEqual([['a', 'lost', 7]]);
-    registry.report(grant, shop, 'sdk', 8);
+    registry.report(grant, { ...shop, index: 8 }, 'sdk');
     expect(listed()).toEqual([['a', 'polling', 8]]);
   });
 
@@ -85,25 +85,25 @@ describe('InstanceRegistry', () => {
   it('is warming up until the node has served for 15 seconds', () => {
     const { registry, time } = aRegistry();
     time.now += 60 * second;
-    expect(registry.isWarmingUp).toBe(true);
+    expect(registry.isStarting).toBe(true);
     registry.open();
     time.now += 14 * second;
     registry.open();
-    expect(registry.isWarmingUp).toBe(true);
+    expect(registry.isStarting).toBe(true);
     time.now += second;
-    expect(registry.isWarmingUp).toBe(false);
+    expect(registry.isStarting).toBe(false);
   });
 
   it('holds at most 10,000 instances per project, and frees room as they expire', () => {
     const { registry, time } = aRegistry();
     const accepted = Array.from({ length: 10_000 }, (_, n) =>
-      registry.report(grant, { ...shop, client: `${n}` }, '', 1),
+      registry.report(grant, { ...shop, client: `${n}`, index: 1 }, ''),
     );
     expect(accepted).not.toContain(false);
-    expect(registry.report(grant, { ...shop, client: 'more' }, '', 1)).toBe(false);
-    expect(registry.report({ ...grant, projectId: 'other' }, shop, '', 1)).toBe(true);
+    expect(registry.report(grant, { ...shop, client: 'more', index: 1 }, '')).toBe(false);
+    expect(registry.report({ ...grant, projectId: 'other' }, { ...shop, index: 1 }, '')).toBe(true);
     time.now += 90 * second;
-    expect(registry.report(grant, { ...shop, client: 'more' }, '', 1)).toBe(true);
+    expect(registry.report(grant, { ...shop, client: 'more', index: 1 }, '')).toBe(true);
   });
 });
 

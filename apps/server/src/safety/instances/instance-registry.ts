@@ -17,6 +17,11 @@ interface Faults extends Pick<SeenInstance, 'problem' | 'failures' | 'unreadKeys
   readonly baseline?: Counters | undefined;
 }
 
+/** An instance's report of the log index up to which it has applied all changes. */
+interface InstanceReport extends InstanceIdentity, Faults {
+  readonly index: number;
+}
+
 /** The instances that watch only some configs, by their identity keys. Sent between nodes. */
 export interface LimitedWatchers {
   readonly patterns: readonly string[];
@@ -43,7 +48,7 @@ interface InstanceEntry extends InstanceIdentity {
   /** Whether the instance's latest request was rejected because its API key is invalid. */
   hasInvalidKey: boolean;
   grant?: ApiKeyGrant | undefined;
-  /** The keys of its latest stream, or else those that its API key permits. */
+  /** The configs that its latest stream watches, or else those that its API key permits. */
   keys?: InstanceStream['keys'];
   faults?: Faults;
 }
@@ -75,7 +80,7 @@ export class InstanceRegistry {
   }
 
   /** True shortly after startup, while instances may still be reconnecting. */
-  get isWarmingUp(): boolean {
+  get isStarting(): boolean {
     return this.#openedAt === undefined || this.now() - this.#openedAt < warmUpMs;
   }
 
@@ -120,11 +125,11 @@ export class InstanceRegistry {
   }
 
   /** Records the index that the instance has applied. Returns false if its stream is not on this node. */
-  acknowledge(projectId: string, identity: InstanceIdentity, index: number, faults?: Faults): boolean {
-    const entry = this.#byProject.get(projectId)?.get(identityKeyOf(identity));
+  acknowledge(projectId: string, report: InstanceReport): boolean {
+    const entry = this.#byProject.get(projectId)?.get(identityKeyOf(report));
     if (!entry?.stream) return false;
-    entry.stream.acknowledge(index);
-    entry.faults = faults;
+    entry.stream.acknowledge(report.index);
+    entry.faults = report;
     return true;
   }
 
@@ -132,13 +137,13 @@ export class InstanceRegistry {
    * Records a report from an instance that has no stream on any node. Returns false if the project has too many
    * instances.
    */
-  report(grant: ApiKeyGrant, identity: InstanceIdentity, sdk: string, index: number, faults?: Faults): boolean {
-    const entry = this.#findOrCreate(grant.projectId, identity, sdk);
+  report(grant: ApiKeyGrant, report: InstanceReport, sdk: string): boolean {
+    const entry = this.#findOrCreate(grant.projectId, report, sdk);
     if (!entry) return false;
     if (entry.grant?.permitted !== grant.permitted) entry.keys = grant.permitted;
     entry.grant = grant;
-    entry.reportedIndex = index;
-    entry.faults = faults;
+    entry.reportedIndex = report.index;
+    entry.faults = report;
     entry.lastSeenAt = this.now();
     entry.hasInvalidKey = false;
     return true;
@@ -166,6 +171,10 @@ export class InstanceRegistry {
     if (entries?.size === 0) this.#byProject.delete(projectId);
   }
 
+  /**
+   * Returns all instances of the project. `configKeys` limits their `unreadKeys` to those configs, and marks the
+   * instances that watch none of those configs with `ignoresKey`.
+   */
   list(projectId: string, configKeys?: readonly string[]): readonly SeenInstance[] {
     this.#prune(projectId);
     return [...(this.#byProject.get(projectId)?.values() ?? [])].map((entry) => {
@@ -175,10 +184,7 @@ export class InstanceRegistry {
       const lifetime = { pool: entry.traits?.pool, startedAt: entry.firstSeenAt, lastSeenAt: this.now() };
       const isShortLived = !isLongRunning(lifetime);
       const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
-      // A client with an invalid key waits up to a minute before it retries, so its silence does not mean that it is
-      // lost.
-      const offlinePresence = entry.hasInvalidKey ? 'refused' : silentMs < lostAfterMs ? 'polling' : 'lost';
-      const presence = stream ? 'streaming' : offlinePresence;
+      const presence = presenceOf(entry, silentMs);
       const appliedIndex = stream?.appliedIndex ?? reportedIndex;
       return {
         app,
@@ -249,4 +255,11 @@ export class InstanceRegistry {
       if (!stream && this.now() - lastSeenAt >= lostAfterMs + lostRetentionMs) entries?.delete(instanceKey);
     if (entries?.size === 0) this.#byProject.delete(projectId);
   }
+}
+
+function presenceOf({ stream, hasInvalidKey }: InstanceEntry, silentMs: number): SeenInstance['presence'] {
+  if (stream) return 'streaming';
+  // A client with an invalid key waits up to a minute before it retries, so its silence does not mean that it is lost.
+  if (hasInvalidKey) return 'refused';
+  return silentMs < lostAfterMs ? 'polling' : 'lost';
 }

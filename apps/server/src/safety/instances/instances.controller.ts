@@ -31,15 +31,19 @@ export class InstancesController {
   })
   @ApiResponse({ status: 204, description: 'Recorded' })
   @Problems(
-    ...([
-      'validation-failed',
-      'malformed-json',
-      'invalid-api-key',
-      'payload-too-large',
-      'unsupported-media-type',
-    ] as const),
-    ...(['value-not-representable', 'request-timeout', 'rate-limited', 'internal-error'] as const),
-    ...(['no-leader', 'not-ready', 'overloaded', 'timeout'] as const),
+    'validation-failed',
+    'malformed-json',
+    'invalid-api-key',
+    'payload-too-large',
+    'unsupported-media-type',
+    'value-not-representable',
+    'request-timeout',
+    'rate-limited',
+    'internal-error',
+    'no-leader',
+    'not-ready',
+    'overloaded',
+    'timeout',
   )
   reportApplied(@Body() dto: AppliedDto, @Req() request: ContextRequest) {
     return this.reports.accept(dto, request);
@@ -59,6 +63,6 @@ export class InstancesController {
   })
   @Reads(InstancesDto, { problems: ['validation-failed', 'project-not-found'] })
   list(@Param('projectId') projectId: string, @Query() { key, consumers }: InstancesQuery) {
-    return this.instances.listWithConsumers(projectId, key, consumers === 'true');
+    return this.instances.listForApi(projectId, key, consumers === 'true');
   }
 }

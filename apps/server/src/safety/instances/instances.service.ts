@@ -1,46 +1,46 @@
-import { memberId } from '@config-guardian/raft-node';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { reject } from '../../common/problems/rejected';
 import { Readiness } from '../../common/readiness';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../storage/consensus/peers/peer-network';
 import { ApiKeyAuthentication } from '../../access/projects/api-key-authentication';
-import { type ApiKeyGrant, defaultKeyName } from '../../access/projects/api-key-grant';
+import type { ApiKeyGrant } from '../../access/projects/api-key-grant';
 import { projectLastUsedOn } from '../../access/projects/api-key-use.rules';
 import { ApiKeys } from '../../access/projects/api-keys';
 import { requireProject } from '../../access/projects/project.rules';
 import { ApiKeyUsage } from '../../delivery/read/api-key-usage';
 import { WatchStreams } from '../../delivery/read/watch/watch-streams';
 import type { AppRestartsDto, ExpectedRestartDto } from './app-restarts.dto';
-import {
-  type ApiKeyUse,
-  type ListedInstance,
-  mergeConnections,
-  type NodeConnections,
-  toNodeConnections,
-} from './connections.rules';
+import { type ListedInstance, mergeConnections, type NodeConnections, toNodeConnections } from './connections.rules';
 import { type ConsumerInstances, toOwnerView } from './consumer-instances.rules';
-import { type Consumer, findConsumers } from './consumers.rules';
+import { findConsumers } from './consumers.rules';
 import type { Counters } from './counters.rules';
 import { DepartedReplicas } from './departed-replicas';
 import {
   fallbackProblemOf,
   handlesSigtermOf,
-  identityKeyOf,
   identityOf,
   type InstanceIdentity,
   parseName,
   sdkOf,
-  type SeenInstance,
   takesTurnsOf,
   type ValueFailure,
 } from './instance';
-import { InstanceRegistry, type InstanceStream, type LimitedWatchers } from './instance-registry';
+import { InstanceRegistry, type InstanceStream } from './instance-registry';
 import type { ConnectionsDto, InstanceDto, InstancesDto } from './instances.dto';
 import type { ServiceReport } from './loads.rules';
-import { type InstanceAtNode, mergeInstances } from './merge-instances.rules';
-import { findPendingRestarts, type PendingRestarts } from './pending-restarts.rules';
-import { type Audience, findReceivers, indexWatchedConfigs } from './receivers.rules';
+import {
+  configKeysOf,
+  findStartingNodes,
+  type ListRequest,
+  mergeProcesses,
+  mergeViews,
+  type NodeInstances,
+  type NodeView,
+  type ProjectInstances,
+} from './node-instances.rules';
+import { PeerFanOut } from './peer-fan-out';
+import { type Audience, findReceivers } from './receivers.rules';
 import { StoppedNodes } from './stopped-nodes';
 
 /** An instance's report of the index that it has applied. */
@@ -58,33 +58,6 @@ export interface AppliedReport extends InstanceIdentity {
   readonly service?: ServiceReport | undefined;
   /** Set if the instance's API key is limited to some configs. */
   readonly patterns?: readonly string[] | undefined;
-}
-
-/** One node's view of a project's instances. Sent between nodes. */
-interface NodeInstances {
-  /** The instances that the node knows of. */
-  readonly seen: readonly SeenInstance[];
-  /** True shortly after the node started, while instances may still be reconnecting. */
-  readonly isFilling: boolean;
-  /** When the node first became ready, in log time. Absent at nodes of release 0.9.0. */
-  readonly servingSince?: number | undefined;
-  readonly apiKeyUses: readonly ApiKeyUse[];
-  /** When the node started, and forgot earlier uses. Absent at nodes of release 0.9.0. */
-  readonly apiKeyUsesSinceMs?: number;
-  readonly limitedWatchers: readonly LimitedWatchers[];
-  /** In the order of the request's consumers. */
-  readonly consumers?: readonly ProjectInstances[];
-}
-
-type ProjectInstances = Pick<NodeInstances, 'seen' | 'limitedWatchers'>;
-type NodeView = readonly [nodeId: string, instances: ProjectInstances];
-
-interface ListRequest {
-  readonly projectId: string;
-  readonly key?: string | undefined;
-  /** Like `key`, for several configs. */
-  readonly keys?: readonly string[] | undefined;
-  readonly consumers?: readonly Consumer[];
 }
 
 interface SummaryRequest {
@@ -107,14 +80,27 @@ type ConnectionsByProject = Readonly<Record<string, NodeConnections>>;
 // Peer protocol methods. A "refusal" reports that an instance sent an invalid API key.
 const [listMethod, reportMethod, refusalMethod] = ['instances/list', 'instances/report', 'instances/refusal'];
 const summaryMethod = 'instances/summary';
-const peerTimeoutMs = 2_000;
 
 const toUncountedField = (uncountedApps: readonly string[] = []) => (uncountedApps.length > 0 ? { uncountedApps } : {});
 
-/** Tracks a project's instances across all nodes. */
+/**
+ * Tracks a project's instances across all nodes. Each node records its own in an `InstanceRegistry`, and every read
+ * below asks all nodes. A consumer is another project that links this project's shared configs.
+ * - `list`: the project's own instances, with the health and the restarts of their apps.
+ * - `listWithConsumers`: the same, followed by the instances of the consumers that the caller names.
+ * - `listForApi`: the response of `GET .../instances`. It finds the consumers itself.
+ * - `survey`: only the instances, and whether the list is complete.
+ * - `findApiKeyClients`: the connected processes, and the uses of the project's API keys.
+ * - `findAudience`: the configs that each running process gets.
+ * - `summarize`: counts instead of lists, for many projects.
+ *
+ * Change health and restart turns depend on this service, so it cannot inject them. They call the `provide` methods
+ * during startup instead. Until then, the lists that they supply are empty.
+ */
 @Injectable()
 export class InstancesService implements OnModuleInit {
   readonly #registry = new InstanceRegistry();
+  readonly #peers: PeerFanOut;
   readonly #reportListeners: ((report: AppliedReport) => void)[] = [];
   #servingSince: number | undefined;
   #fetchWorkingApps: FetchAppNames = () => Promise.resolve({});
@@ -131,9 +117,11 @@ export class InstancesService implements OnModuleInit {
     private readonly authentication: ApiKeyAuthentication,
     private readonly apiKeys: ApiKeys,
     private readonly usage: ApiKeyUsage,
-    private readonly stoppedNodes: StoppedNodes,
-    private readonly departedReplicas: DepartedReplicas,
-  ) {}
+    stoppedNodes: StoppedNodes,
+    departedReplicas: DepartedReplicas,
+  ) {
+    this.#peers = new PeerFanOut(consensus, network, stoppedNodes, departedReplicas);
+  }
 
   onModuleInit(): void {
     this.readiness.onChange(() => {
@@ -158,7 +146,7 @@ export class InstancesService implements OnModuleInit {
     );
     this.authentication.onInvalidKey(({ headers }) => {
       const identity = identityOf(headers);
-      if (identity && !this.#registry.recordInvalidKey(identity)) void this.#broadcast(refusalMethod, identity);
+      if (identity && !this.#registry.recordInvalidKey(identity)) void this.#peers.broadcast(refusalMethod, identity);
     });
     this.network.on(refusalMethod, (body) => ({ isKnown: this.#registry.recordInvalidKey(body as InstanceIdentity) }));
     this.network.on(listMethod, (body) => this.#listLocal(body as ListRequest));
@@ -173,9 +161,10 @@ export class InstancesService implements OnModuleInit {
   async report(report: AppliedReport, sdk: string, grant: ApiKeyGrant): Promise<void> {
     const isKnown = this.#record(report);
     if (isKnown && !report.isLeaving) return;
-    const { responses } = await this.#broadcast<{ readonly isKnown: boolean }>(reportMethod, report);
+    const { responses } = await this.#peers.broadcast<{ readonly isKnown: boolean }>(reportMethod, report);
     if (report.isLeaving || responses.some(([, response]) => response.isKnown)) return;
-    if (!this.#registry.report(grant, report, sdk, report.index, report))
+    // No node has responded that it has the instance's stream, so this node lists the instance as polling.
+    if (!this.#registry.report(grant, report, sdk))
       reject('overloaded', { detail: 'This project has too many instances.', retryAfterSeconds: 10 });
   }
 
@@ -184,23 +173,27 @@ export class InstancesService implements OnModuleInit {
     this.#reportListeners.push(listener);
   }
 
-  /** Lets the feature that judges apps, which depends on this one, supply `failingApps`. */
+  /** Change health supplies the apps that are failing now. */
   provideFailingApps(failingAppsOf: (projectId: string) => readonly string[]): void {
     this.#failingAppsOf = failingAppsOf;
   }
 
+  /** Change health supplies the apps that have just done good work, and show no sign of a failure. */
   provideWorkingApps(fetchWorkingApps: FetchAppNames): void {
     this.#fetchWorkingApps = fetchWorkingApps;
   }
 
+  /** Change health supplies the apps for which no request or job has been counted, so that failures go unnoticed. */
   provideUncountedApps(fetchUncountedApps: FetchAppNames): void {
     this.#fetchUncountedApps = fetchUncountedApps;
   }
 
+  /** The restart turns supply the apps that are restarting, or whose restarts have stopped. */
   provideRestarts(describeRestarts: DescribeRestarts): void {
     this.#describeRestarts = describeRestarts;
   }
 
+  /** The restart turns supply the apps that would restart if the requested configs changed. */
   provideExpectedRestarts(describe: DescribeExpectedRestarts): void {
     this.#describeExpectedRestarts = describe;
   }
@@ -213,9 +206,9 @@ export class InstancesService implements OnModuleInit {
     return this.#registry.hasNeverWorked(projectId, identity);
   }
 
-  /** Lists the project's own instances. */
+  /** Lists the project's own instances. `key` omits those that are known not to watch that config. */
   list(projectId: string, key?: string): Promise<InstancesDto> {
-    return this.listAcross({ projectId, key });
+    return this.listWithConsumers({ projectId, key });
   }
 
   /** Like `list`, without the summaries. It is incomplete while a node is unreachable or has just started. */
@@ -226,27 +219,33 @@ export class InstancesService implements OnModuleInit {
   }
 
   /** Lists the instances of the project, followed by those of the request's consumers. */
-  async listAcross(request: ListRequest): Promise<InstancesDto> {
-    const { projectId, key, keys = key === undefined ? undefined : [key], consumers = [] } = request;
+  async listWithConsumers(request: ListRequest): Promise<InstancesDto> {
+    const { projectId, consumers = [] } = request;
+    const requestedKeys = configKeysOf(request);
     const [{ views, unreachable }, working, uncounted] = await Promise.all([
       this.#collect(request),
       this.#fetchWorkingApps([projectId, ...consumers.map((consumer) => consumer.projectId)]),
       this.#fetchUncountedApps([projectId]),
     ]);
-    const describe = (id: string, ownViews: readonly NodeView[], ownKeys?: readonly string[]): ConsumerInstances => {
-      const { items, pendingRestarts } = mergeViews(id, ownViews);
-      const restarts = this.#describeRestarts(id, items, ownKeys);
-      const expectedRestarts = keys ? this.#describeExpectedRestarts(id, items) : [];
+    const describeProject = (
+      id: string,
+      nodeViews: readonly NodeView[],
+      configKeys?: readonly string[],
+    ): ConsumerInstances => {
+      const { items, pendingRestarts } = mergeViews(id, nodeViews);
+      const restarts = this.#describeRestarts(id, items, configKeys);
+      const expectedRestarts = requestedKeys ? this.#describeExpectedRestarts(id, items) : [];
       return { items, pendingRestarts, restarts, expectedRestarts, workingApps: working[id] ?? [] };
     };
     const consumerLists = consumers.map((consumer, position) => {
-      const ownViews = views.map(([node, view]): NodeView => [
+      const consumerViews = views.map(([node, view]): NodeView => [
         node,
         view.consumers?.[position] ?? { seen: [], limitedWatchers: [] },
       ]);
-      return toOwnerView(consumer, describe(consumer.projectId, ownViews, consumer.keys));
+      const linkedKeys = consumer.keys;
+      return toOwnerView(consumer, describeProject(consumer.projectId, consumerViews, linkedKeys));
     });
-    const lists = [describe(projectId, views, keys), ...consumerLists];
+    const lists = [describeProject(projectId, views, requestedKeys), ...consumerLists];
     const expectedRestarts = lists.flatMap((list) => list.expectedRestarts);
     return {
       items: lists.flatMap(({ items }) => items),
@@ -263,18 +262,18 @@ export class InstancesService implements OnModuleInit {
   }
 
   /**
-   * Without a key, the consumers' instances are listed only on request, because clients take the plain list for the
-   * users of the project's API keys. Their pending restarts are always reported.
+   * Without a key, the consumers' instances are listed only on request, because clients assume that the plain list
+   * has only the users of the project's API keys. The consumers' pending restarts are always reported.
    */
-  async listWithConsumers(projectId: string, key: string | undefined, withAllItems: boolean): Promise<InstancesDto> {
-    const keys = key === undefined ? undefined : [key];
+  async listForApi(projectId: string, key: string | undefined, withConsumerItems: boolean): Promise<InstancesDto> {
+    const keys = configKeysOf({ key });
     const consumers = findConsumers(this.consensus.state, projectId, keys);
-    const list = await this.listAcross({ projectId, key, consumers });
-    if (keys || withAllItems) return list;
+    const list = await this.listWithConsumers({ projectId, key, consumers });
+    if (keys || withConsumerItems) return list;
     return { ...list, items: list.items.filter(({ consumer }) => consumer === undefined) };
   }
 
-  async listWithKeyUses(projectId: string) {
+  async findApiKeyClients(projectId: string) {
     const { views, unreachable } = await this.#collect({ projectId });
     return {
       connected: mergeProcesses(views).filter(({ presence }) => presence === 'streaming' || presence === 'polling'),
@@ -298,6 +297,7 @@ export class InstancesService implements OnModuleInit {
     };
   }
 
+  /** Returns the views of this node and of the other nodes that have responded. */
   async #collect(request: ListRequest) {
     const { responses, unreachable } = await this.requestFromPeers<NodeInstances>(listMethod, request);
     return { views: [[this.network.identity.nodeId, this.#listLocal(request)] as const, ...responses], unreachable };
@@ -341,14 +341,15 @@ export class InstancesService implements OnModuleInit {
     );
   }
 
-  #listLocal({ projectId, key, keys, consumers = [] }: ListRequest): NodeInstances {
+  #listLocal(request: ListRequest): NodeInstances {
+    const { projectId, consumers = [] } = request;
     const apiKeyUses = this.usage.list(projectId).flatMap(({ apiKeyHash, usedAtMs }) => {
       const grant = this.apiKeys.grantOfHash(apiKeyHash);
       return grant ? { name: grant.name, hash: apiKeyHash, usedAtMs } : [];
     });
     return {
-      ...this.#listIn(projectId, key === undefined ? keys : [key]),
-      isFilling: this.#registry.isWarmingUp,
+      ...this.#listIn(projectId, configKeysOf(request)),
+      isFilling: this.#registry.isStarting,
       servingSince: this.#servingSince,
       apiKeyUses,
       apiKeyUsesSinceMs: this.usage.startedAtMs,
@@ -366,105 +367,14 @@ export class InstancesService implements OnModuleInit {
   /** Returns true if the instance's stream is on this node. */
   #record(report: AppliedReport): boolean {
     for (const listener of this.#reportListeners) listener(report);
-    const { projectId, index, isLeaving } = report;
-    const isKnown = this.#registry.acknowledge(projectId, report, index, report);
+    const { projectId, isLeaving } = report;
+    const isKnown = this.#registry.acknowledge(projectId, report);
     if (isLeaving) this.#registry.leave(projectId, report);
     return isKnown;
   }
 
-  /** Sends the request to all other nodes. `unreachable` names those that did not respond and may have instances. */
-  async requestFromPeers<PeerResponse>(method: string, body: object) {
-    const departed = this.departedReplicas.missingFrom(this.consensus.status().members);
-    const { responses, unreachable } = await this.#broadcast<PeerResponse>(method, body);
-    const reachable = responses.map(([nodeId]) => nodeId);
-    return {
-      responses,
-      unreachable: [...(await this.stoppedNodes.omitFrom(unreachable, reachable)), ...departed].sort(),
-    };
+  /** Sends any request to all other nodes, for the features that survey instances. See `PeerFanOut.request`. */
+  requestFromPeers<PeerResponse>(method: string, body: object) {
+    return this.#peers.request<PeerResponse>(method, body);
   }
-
-  /** Sends the request to all other nodes. Returns their responses by node ID, and the IDs of the nodes that failed. */
-  async #broadcast<PeerResponse>(
-    method: string,
-    body: object,
-  ): Promise<{ readonly responses: readonly (readonly [string, PeerResponse])[]; readonly unreachable: string[] }> {
-    const { nodeId, incarnation } = this.network.identity;
-    const peers = this.consensus.status().members.filter(({ member }) => member !== memberId(nodeId, incarnation));
-    const responses: [string, PeerResponse][] = [];
-    const unreachable: string[] = [];
-    await Promise.all(
-      peers.map(async ({ nodeId: peerId }) => {
-        try {
-          responses.push([peerId, await this.network.request<PeerResponse>(peerId, method, body, peerTimeoutMs)]);
-        } catch {
-          unreachable.push(peerId);
-        }
-      }),
-    );
-    return { responses, unreachable: unreachable.sort() };
-  }
-}
-
-const findStartingNodes = (views: readonly (readonly [string, NodeInstances])[]): string[] =>
-  views.flatMap(([node, { isFilling }]) => (isFilling ? [node] : [])).sort();
-
-const mergeProcesses = (views: readonly NodeView[]): readonly InstanceAtNode[] =>
-  mergeInstances(views.flatMap(([node, { seen }]) => seen.map((instance) => ({ ...instance, node }))));
-
-function mergeViews(
-  projectId: string,
-  views: readonly NodeView[],
-): Pick<ConsumerInstances, 'items' | 'pendingRestarts'> {
-  const processes = mergeProcesses(views).filter(({ ignoresKey }) => !ignoresKey);
-  const limitedWatchers = views.flatMap(([, view]) => view.limitedWatchers);
-  const { restarts, pendingKeysIn } = findRestartsAmong(processes, limitedWatchers);
-  const items = processes.map(
-    ({
-      app,
-      instance,
-      sdk,
-      apiKeyName,
-      node,
-      connectedSince,
-      appliedIndex,
-      presence,
-      problem,
-      failures,
-      fallbackProblem,
-      takesTurns,
-      unready,
-      handlesSigterm,
-    }) => ({
-      projectId,
-      app,
-      instance,
-      sdk,
-      apiKeyName: apiKeyName ?? defaultKeyName,
-      node,
-      connectedSince,
-      appliedIndex,
-      lost: presence === 'lost',
-      ...(presence === 'refused' && { refused: true }),
-      ...(problem !== undefined && { problem }),
-      ...(failures && { failures }),
-      ...(fallbackProblem && { fallbackProblem }),
-      ...(takesTurns && { takesTurns }),
-      ...(unready && { unready }),
-      ...(handlesSigterm && { handlesSigterm }),
-      unreadKeys: pendingKeysIn({ app, instance }),
-    }),
-  );
-  return { items, pendingRestarts: restarts };
-}
-
-function findRestartsAmong(processes: readonly SeenInstance[], limited: readonly LimitedWatchers[]): PendingRestarts {
-  const watchedBy = indexWatchedConfigs(limited);
-  return findPendingRestarts(
-    processes.map((seen) => ({
-      ...seen,
-      doesWork: seen.hasWork ?? false,
-      isService: !seen.isShortLived,
-      watched: watchedBy.get(identityKeyOf(seen)),
-    })),
-  );
 }

@@ -84,7 +84,13 @@ const sweepIntervalMs = 10_000;
 export const follows = (follower: Follower, keys: readonly string[]): boolean =>
   keys.some((key) => follower.keys?.has(key) ?? true);
 
-/** The processes that stream from this node or report to it, and those that did in the last ten minutes. */
+/**
+ * The processes that stream from this node or report to it, and those that did in the last ten minutes. Rollouts and
+ * change health judge them. The instance list that users see comes from `InstanceRegistry` instead.
+ *
+ * A goodbye is the report with which a process announces its clean shutdown. A config is pending in a process that
+ * needs a restart to use its current value.
+ */
 @Injectable()
 export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
   readonly #byProject = new Map<string, ProjectProcesses>();
@@ -152,7 +158,7 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
     if (process) process.loads = recordLoad(process.loads ?? [], service, this.now);
   }
 
-  /** Like any applied report, a goodbye is ignored for an unknown process. This method adds the process. */
+  /** Records a goodbye even if this node does not know the process yet. `#recordApplied` alone would ignore it. */
   noteGoodbye(report: AppliedReport): KnownProcess {
     const process = this.noteContact(report.projectId, report);
     this.#recordApplied(report);
@@ -184,8 +190,11 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
     this.#update(projectId, process, 'streaming');
     const closeListeners = this.#listeners.map((listener) => listener(follower, stream, process));
     return () => {
-      if (process.follower === follower)
-        this.#update(projectId, process, this.watchers.checkAccess(grant) ? 'dismissed' : 'disconnected');
+      const isLatestStream = process.follower === follower;
+      if (isLatestStream) {
+        const accessRejection = this.watchers.checkAccess(grant);
+        this.#update(projectId, process, accessRejection ? 'dismissed' : 'disconnected');
+      }
       for (const onClose of closeListeners) onClose?.();
     };
   }
@@ -216,12 +225,14 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
     return processes?.streaming.get(key) ?? processes?.absent.get(key);
   }
 
+  /** Does not store a new entry. The caller does that with `#update`. */
   #findOrCreate(projectId: string, { app, instance, client }: InstanceIdentity): ProcessEntry {
     const known = this.#find(projectId, { app, instance, client });
     const { now } = this;
     return known ?? { app, instance, client, presence: 'remote', startedAt: now, lastSeenAt: now, failures: [] };
   }
 
+  /** Stores the process as just seen. An absent one is inserted again, which keeps `absent` in order. */
   #update(projectId: string, process: ProcessEntry, presence: Presence): void {
     process.presence = presence;
     process.lastSeenAt = this.now;

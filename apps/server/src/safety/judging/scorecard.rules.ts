@@ -178,7 +178,11 @@ const hasMetRequirement = ({ scale, shortfall }: Rating): boolean => scale > 0 &
 /** Cold starts alone never reach `failingDebt`, but an outage that outlasts the warm-up does so in one more step. */
 const maxWarmUpDebt = failingDebt - suspiciousDebt;
 
-/** Failures during a warm-up add a limited debt, which the first good step cancels. */
+/**
+ * Failures during a warm-up add a limited debt, which the first good step cancels. The balance is therefore stepped
+ * twice: for `all` holders, and for only the `warm` ones, whose warm-up is over. The resulting debt exceeds that of the
+ * warm holders by at most `maxWarmUpDebt`.
+ */
 function stepHolders(
   { signal, holders, warmUpDebt }: Scorecard,
   rating: Rating,

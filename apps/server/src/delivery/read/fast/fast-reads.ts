@@ -64,6 +64,9 @@ const cacheControl = ['Cache-Control', 'private, no-cache'];
  * Serves simple reads before they reach Express. This fast path uses the same read barrier, authentication, body and
  * headers as the Express route, but skips everything that only other requests need. Any other read falls through to
  * the route, which serves it or returns the error. The node and each of its read workers have one instance.
+ *
+ * A `linearizable` read waits until the source confirms that it has every acknowledged write. A `local` read waits only
+ * if the source is behind the state that the node has already served. See read-source.ts.
  */
 export class FastReads {
   readonly #awaitingConfirmation = new SharedConfirmation<FastRead>({
@@ -83,6 +86,7 @@ export class FastReads {
   readonly #plainRequests: PlainRequests;
   /** One writer per header array of `PlainRequests`. There are only a few. */
   readonly #writers = new Map<ReturnType<PlainRequests['headersFor']>, ResponseWriter>();
+  // `wrap` sets these three before any request arrives.
   #fallback: Handler = () => undefined;
   #slowReaderTimeoutMs = 0;
   #completions: CompletionTracker = { end: () => undefined, endOnClose: () => undefined };
@@ -117,8 +121,13 @@ export class FastReads {
     if (parsed.target.level === 'linearizable') this.#awaitingConfirmation.add(read);
     else if (!this.source.wasConfirmed) return false;
     else if (this.source.isBehind) this.#awaitingCatchUp.add(read);
-    else if (this.#localReads.push(read) === 1) setImmediate(() => this.#respondToLocalReads());
+    else this.#addLocalRead(read);
     return true;
+  }
+
+  #addLocalRead(read: FastRead): void {
+    this.#localReads.push(read);
+    if (this.#localReads.length === 1) setImmediate(() => this.#respondToLocalReads());
   }
 
   #respondToLocalReads(): void {
@@ -130,6 +139,7 @@ export class FastReads {
     const { request, response, parsed } = read;
     const { target, keyHash } = parsed;
     if (response.destroyed || response.headersSent) return this.#completions.endOnClose(response);
+    // Each step needs the result of the previous one. If any has none, the route handles the read.
     const projectId = this.source.isServing ? this.source.projectOfHash(keyHash, target.key) : undefined;
     const cached = projectId === undefined ? undefined : this.#findResponse(projectId, target, request);
     const representation = cached && readyRepresentation(cached, acceptedCodings(request.headers['accept-encoding']));
@@ -150,14 +160,15 @@ export class FastReads {
     for (const [name, value] of limitHeaders) headers.push(name, value);
     if (cached.isText) headers.push(...textSecurityPolicy);
     if (target.level === 'local') headers.push('X-Config-Age', formatConfigAge(this.source.ageMs));
-    if (matchedEtag === undefined)
+    const isNotModified = matchedEtag !== undefined;
+    if (!isNotModified) {
       headers.push('Content-Type', contentTypeOf(cached), 'Content-Length', String(representation.body.length));
-    if (matchedEtag === undefined && representation.coding !== null)
-      headers.push('Content-Encoding', representation.coding);
-    const body = matchedEtag !== undefined || request.method === 'HEAD' ? undefined : representation.body;
-    // A client that resets its connection after the response no longer has an address.
+      if (representation.coding !== null) headers.push('Content-Encoding', representation.coding);
+    }
+    const body = isNotModified || request.method === 'HEAD' ? undefined : representation.body;
+    // The address is read before the response is written, because it is lost if the client then resets its connection.
     const address = this.#plainRequests.addressOf(request);
-    this.#writerFor(request).write(response, matchedEtag === undefined ? 200 : 304, headers, body);
+    this.#writerFor(request).write(response, isNotModified ? 304 : 200, headers, body);
     tracing()?.recordForResponse(response, 'read barrier', read.startedAt, { 'config_guardian.level': target.level });
     const served = { requestId, projectId, apiKeyHash: keyHash, address, startedAt: read.startedAt };
     this.recorder.onResponse(request, response, served);

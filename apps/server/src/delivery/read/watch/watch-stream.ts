@@ -27,13 +27,20 @@ export interface StreamSource {
 /** Maximum backlog for a slow client. Beyond it the stream is closed, and the client catches up when it reconnects. */
 const maxUnsentBytes = 8 * 1024 ** 2;
 const retryMs = 1_000;
+/** A position that makes the stream start again with a resync. */
+const needsResync = -1;
+const nothingAcknowledged = -1;
 
 /**
  * One stream of server-sent events. It stores only a position, and reads the changes after it from the ring whenever
  * the client can accept more. A slow client therefore uses no memory beyond the data in flight.
+ *
+ * The position is the log index up to which the stream has examined the changes. A frame is one encoded event, and a
+ * resync is an event with all watched configs, which replaces everything that the client has.
  */
 export class WatchStream implements Watcher {
   readonly kind = 'stream';
+  /** Whether the socket's buffer is full, so that nothing is written until it drains. */
   #isBlocked = false;
   #isCheckingPosition = false;
   /** The remaining chunks of a resync in progress. */
@@ -46,8 +53,10 @@ export class WatchStream implements Watcher {
   #sentIndex: number;
   /** The index up to which the client has acknowledged all events. */
   #acknowledgedIndex: number;
+  /** Returns the `candidates` event, which has the values that rollouts are trying. */
   #candidatesFrame: (() => Buffer) | undefined;
   #sentCandidates: Buffer | undefined;
+  /** Encodes the unsent `health` event, which asks the client to report its work. */
   #pendingHealth: (() => string) | undefined;
   #hasBegun = false;
 
@@ -62,7 +71,7 @@ export class WatchStream implements Watcher {
     readonly credential: WatchCredential,
     readonly keys: WatchedKeys,
     private position: number,
-    acknowledgedIndex = -1,
+    acknowledgedIndex = nothingAcknowledged,
   ) {
     this.#sentIndex = position;
     this.#acknowledgedIndex = acknowledgedIndex;
@@ -75,7 +84,8 @@ export class WatchStream implements Watcher {
   get appliedIndex(): number {
     // A position that is ahead of this node may be from another cluster.
     if (this.position > this.source.appliedIndex()) return 0;
-    return Math.max(0, this.#acknowledgedIndex < this.#sentIndex ? this.#acknowledgedIndex : this.position);
+    const hasUnacknowledgedEvents = this.#acknowledgedIndex < this.#sentIndex;
+    return Math.max(0, hasUnacknowledgedEvents ? this.#acknowledgedIndex : this.position);
   }
 
   acknowledge(index: number): void {
@@ -87,7 +97,10 @@ export class WatchStream implements Watcher {
     this.#candidatesFrame = currentFrame;
   }
 
-  /** Sends a frame after the pending changes, in place of an unsent one. It is encoded only then, because it has ages. */
+  /**
+   * Sends a `health` event after the pending changes. It replaces an unsent one. The event is encoded only when it is
+   * written, because it contains ages, which would otherwise be outdated.
+   */
   sendHealth(encode: () => string): void {
     this.#pendingHealth = encode;
     if (this.#hasBegun && !this.#isClosed) this.#resume();
@@ -139,6 +152,10 @@ export class WatchStream implements Watcher {
     return this.response.destroyed || this.response.writableEnded;
   }
 
+  /**
+   * Returns the next frame and advances the position, or returns undefined if there is nothing to send. The order is:
+   * the rest of a resync, the changes, the `health` event, and the `candidates` event if it has changed.
+   */
   #nextFrame(): Buffer | string | undefined {
     const chunk = this.#resync?.next();
     if (chunk && chunk.done !== true) return chunk.value;
@@ -149,6 +166,7 @@ export class WatchStream implements Watcher {
     for (let event = this.#eventAfter(this.position); event; event = this.#eventAfter(this.position)) {
       this.position = event.index;
       const frame = this.source.frames.of(event, this.keys);
+      // Null means that a secret in the event is unresolved, and undefined that the event has no watched config.
       if (frame === null) return this.#beginResync();
       if (!frame) continue;
       this.#sentIndex = event.index;
@@ -160,7 +178,9 @@ export class WatchStream implements Watcher {
     if (this.position > this.source.appliedIndex()) return undefined;
     this.position = this.source.appliedIndex();
     const candidates = this.#candidatesFrame?.();
-    return candidates === this.#sentCandidates ? undefined : (this.#sentCandidates = candidates);
+    if (candidates === this.#sentCandidates) return undefined;
+    this.#sentCandidates = candidates;
+    return candidates;
   }
 
   /**
@@ -172,7 +192,7 @@ export class WatchStream implements Watcher {
     this.source.isAheadOfAll(this.position).then(
       (isForeign) => {
         this.#isCheckingPosition = false;
-        if (isForeign) this.position = -1;
+        if (isForeign) this.position = needsResync;
         this.#resume();
       },
       // The next heartbeat retries.
@@ -186,7 +206,8 @@ export class WatchStream implements Watcher {
 
   #beginResync(): Buffer | string | undefined {
     this.position = this.source.appliedIndex();
-    [this.#sentIndex, this.#acknowledgedIndex] = [this.position, -1];
+    this.#sentIndex = this.position;
+    this.#acknowledgedIndex = nothingAcknowledged;
     this.#sentCandidates = undefined;
     this.#resync = resyncFrames(this.position, this.source.projectChunks(this.credential.projectId, this.keys));
     return this.#nextFrame();
@@ -211,6 +232,7 @@ export class WatchStream implements Watcher {
     else this.end();
   }
 
+  /** Adds the new changes to the backlog of a blocked client, and closes the stream if that exceeds the limit. */
   #countUnsent(): void {
     for (let event = this.#eventAfter(this.#backlogIndex); event; event = this.#eventAfter(this.#backlogIndex)) {
       this.#backlogIndex = event.index;

@@ -44,6 +44,7 @@ const replica = new Replica((requestId, level) => void sendToNode({ type: 'confi
 const counts = new WorkerCounts();
 const keyUses = new WorkerKeyUses();
 let connections = 0;
+// `serve` sets these two when the node has sent the settings.
 let server: Server | undefined;
 let requests: OpenRequests | undefined;
 
@@ -66,7 +67,9 @@ function reportReads(): void {
   sendToNode({ type: 'counts', counts: counts.drain(), apiKeys: keyUses.drain() });
 }
 
-/** Sampled requests go to the node, because only the node creates spans. */
+/**
+ * Sampled requests go to the node, because only the node creates spans. The lowest bit of the trace flags marks them.
+ */
 const isSampled = ({ headers }: IncomingMessage): boolean =>
   typeof headers['traceparent'] === 'string' && /-[\da-f][13579bdf]$/.test(headers['traceparent']);
 
@@ -81,7 +84,8 @@ function serve({
   ...settings
 }: WorkerSettings): void {
   server = keyPair === null ? createServer() : createHttpsServer(httpsOptions(keyPair));
-  const openRequests = (requests = OpenRequests.of(server).letHandlersReportEnd());
+  const openRequests = OpenRequests.of(server).letHandlersReportEnd();
+  requests = openRequests;
   enforceConnectionLimits(server, bounds);
   if (keyPair !== null) closeOnTlsError(server);
   const proxy = new NodeProxy(nodeSocketPath, slowReaderTimeoutMs, settings);
@@ -96,6 +100,7 @@ function serve({
   server.on(problemSentEvent, (code: string) => void sendToNode({ type: 'problem', code }));
   server.prependListener('request', closeAfterAmbiguousBody);
   setServerTimeouts(server, keepAliveMs);
+  // Only the node counts requests against rate limits, so a worker forwards every read if they are on.
   const handle = limitsReads ? forward : reads.wrap(forward, slowReaderTimeoutMs, openRequests);
   server.on('request', (request: IncomingMessage, response: ServerResponse) =>
     tracesReads && isSampled(request) ? forward(request, response) : handle(request, response),

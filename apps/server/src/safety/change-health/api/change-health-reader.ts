@@ -44,14 +44,19 @@ interface ChangedCopy {
   readonly sourceProjectId: string;
 }
 
+/** Selects the copies in the consumers $1 that the changes $2 have written, and that are linked from the owners $3. */
 const changedCopiesSql = `SELECT mod_index AS index, project_id AS "projectId", key, source_project_id AS "sourceProjectId"
   FROM config_revisions WHERE project_id = ANY ($1) AND mod_index = ANY ($2) AND source_project_id = ANY ($3)`;
 
+/** Selects all configs that each change has written. $1 and $2 are parallel arrays of projects and log indexes. */
 const changedKeysSql = `SELECT index, project_id AS "projectId",
     ARRAY(SELECT key FROM config_revisions WHERE project_id = change.project_id AND mod_index = change.index) AS keys
   FROM unnest($1::text[], $2::bigint[]) AS change(project_id, index)`;
 
-/** Of the windows that closed after a change, the first may have just missed it, and the next may have rolled over. */
+/**
+ * Selects the first three windows that closed after each change, up to the log index $3. $1 and $2 are as above. It
+ * takes three because the first window may have just missed the change, and the second may have rolled over.
+ */
 const closedWindowsSql = `SELECT project_id AS "projectId", summary FROM closed_windows WHERE index = ANY (ARRAY(
     SELECT later.index FROM unnest($1::text[], $2::bigint[]) AS change(project_id, index), LATERAL (
       SELECT index FROM closed_windows
@@ -60,10 +65,18 @@ const closedWindowsSql = `SELECT project_id AS "projectId", summary FROM closed_
     ) AS later
   )) ORDER BY index`;
 
-/** The leader has seen an older change, so its windows tell whether it is followed. */
+/**
+ * A change is unseen while it is younger than this: the leader may not have opened its window yet. For an older change,
+ * the windows show whether an instance follows it.
+ */
 const maxUnseenAgeMs = 15_000;
 
-/** Describes the health of changes and apps for the API. */
+/**
+ * Describes the health of changes and apps for the API. ../rule/window.rules.ts defines window, suspect and follow.
+ *
+ * An owner is a project that shares a config. A consumer is a project that links the config, and so has a copy of it.
+ * A change of a shared config has one scope in the owner, and one in each consumer.
+ */
 @Injectable()
 export class ChangeHealthReader implements OnModuleInit {
   constructor(
@@ -96,7 +109,10 @@ export class ChangeHealthReader implements OnModuleInit {
     });
   }
 
-  /** Returns the suspects of ongoing failures in the consumers of these projects, each with the owner that it may be from. */
+  /**
+   * Returns the suspects of ongoing failures in the consumers of these owners. A suspect is listed with each of these
+   * owners from which the consumer has ever linked a config, because any of them may have made the change.
+   */
   suspectsInConsumersOf(ownerIds: readonly string[]): readonly Pick<ChangeScope, 'projectId' | 'index'>[] {
     const { state } = this.consensus;
     const owners = new Set(ownerIds);
@@ -124,15 +140,17 @@ export class ChangeHealthReader implements OnModuleInit {
       this.#findFollowed(scopes),
     ]);
     const healthByIndex = new Map<number, ChangeHealthDto>();
-    for (const own of groupBy(scopes, ({ index }) => String(index)).values()) {
-      const [change] = own;
-      const evidence = own.map((scope) => {
-        const show = (window: HealthWindow): HealthWindow => (scope.link ? toOwnerWindow(window, scope.keys) : window);
+    for (const scopesOfChange of groupBy(scopes, ({ index }) => String(index)).values()) {
+      // All scopes of a change have the same index and time.
+      const [change] = scopesOfChange;
+      const evidence = scopesOfChange.map((scope) => {
+        const toVisible = (window: HealthWindow): HealthWindow =>
+          scope.link ? toOwnerWindow(window, scope.keys) : window;
         const liveWindow = live[scope.projectId];
         return {
           ...scope,
-          windows: (logged.get(scope.projectId) ?? []).map(show),
-          live: liveWindow && show(liveWindow),
+          windows: (logged.get(scope.projectId) ?? []).map(toVisible),
+          live: liveWindow && toVisible(liveWindow),
           isFollowed: followed.has(scope),
         };
       });
@@ -164,7 +182,7 @@ export class ChangeHealthReader implements OnModuleInit {
     });
   }
 
-  /** Loads the keys that a change omits, unless no instance can have reported on its project. */
+  /** Completes the changes that have an `omittedCount`, except in projects that cannot have a window for them. */
   async #withOmittedConfigs(
     changes: readonly PublishedChange[],
     deadline: Deadline,
@@ -206,12 +224,12 @@ export class ChangeHealthReader implements OnModuleInit {
     const items = [...visibleItems, ...copiesOfVisible].filter(({ key }) => onlyKey === undefined || key === onlyKey);
     return Array.from(
       groupBy(items, ({ projectId }) => projectId),
-      ([projectId, own]) => ({
+      ([projectId, projectItems]) => ({
         projectId,
         link: visibleIds.has(projectId) ? undefined : this.#toLink(copiesOfVisible, projectId),
         index,
         at: Date.parse(createdAt),
-        keys: [...new Set(own.map(({ key }) => key))],
+        keys: [...new Set(projectItems.map(({ key }) => key))],
       }),
     );
   }
@@ -246,13 +264,16 @@ export class ChangeHealthReader implements OnModuleInit {
     return byProject;
   }
 
-  /** Returns where the windows begin that watched the change after a restart. */
+  /**
+   * Returns the windows that watched the change after a restart. Each `index` is a window's ID, which is a log index.
+   */
   #findRestartWindows({ projectId, index }: ChangeScope): readonly Pick<ChangeScope, 'projectId' | 'index'>[] {
     const row = this.consensus.state.of(healthWindows).get(projectId);
     const marks = (row && windowOf(row).restartMarks) ?? [];
     return marks.flatMap((mark) => (mark.index === index ? { projectId, index: mark.windowId } : []));
   }
 
+  /** Returns the scopes of unseen changes that an instance follows, and for which reports are therefore expected. */
   async #findFollowed(scopes: readonly ChangeScope[]): Promise<ReadonlySet<ChangeScope>> {
     if (!this.windows.isEnabled) return new Set();
     const unseen = scopes.filter(({ at }) => this.consensus.now - at < maxUnseenAgeMs);

@@ -3,11 +3,11 @@
 // window, step and suspect, and app-context.rules.ts the input.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 //
-// Each signal has a scorecard, as in a rollout: see ../../judging/scorecard.rules.ts. Its `holders` are
-// the processes with the newest running values, or all if that looks worse. Their debt, in seconds of lost work, grows while work fails, and the scorecard's
-// episode lasts until good work has repaid the debt. That takes minutes, so an episode can span several failures and
-// cannot date them. This file therefore tracks runs: a run begins with failed work, and ends after a few seconds of
-// good work.
+// Each signal has a scorecard, as in a rollout: see ../../judging/scorecard.rules.ts. Its `holders` are the processes
+// with the newest running values, or all processes if their work looks worse. Their debt, in seconds of lost work,
+// grows while work fails, and the scorecard's episode lasts until good work has repaid the debt. That takes minutes, so
+// an episode can span several failures and cannot date them. This file therefore tracks runs: a run begins with failed
+// work, and ends after a few seconds of good work. Work is cold if its service may only just have started.
 //
 // In each step, `judgeApp` in verdict.rules.ts calls `findPriorFailures`, `stepTracks` and `findFailedWork`, in this
 // order. Its `view` is the same app in the form that the rules in ../../judging take.
@@ -83,7 +83,7 @@ export function findPriorFailures(context: AppContext): readonly PriorFailure[] 
   // a failure that is over.
   const followsRecovery = ({ at }: NotedChange): boolean =>
     app.clearedAt !== undefined && at - recentMs < app.clearedAt;
-  // So does a failure that good work has followed, such as a short incident. It must not date a later one.
+  // A failure is also over if good work has followed it, as after a short incident. It must not date a later one.
   const hasWorkedSince = ({ index, at }: NotedChange): boolean =>
     sumCountedWork(app.work, { index, keys: [] }, { from: at, to: Infinity }).healthyMs >= recentMs;
   return changes
@@ -158,7 +158,11 @@ function forgetEndedRun(track: Track, { readChanges, processes, window }: AppCon
   return hasChangedSince || isRepaid ? { scorecard: withoutEpisode(scorecard, 0), endedAt: run.lastBadAt } : track;
 }
 
-/** A cold start must not date or dilute a failure of the values that follow it, or suffice for a verdict on them. */
+/**
+ * Begins a run of cold starts again when new values arrive. A cold start must not date or dilute a failure of those
+ * values, or suffice for a verdict on them. So the run keeps at most half of `failingDebt`, and no debt after good
+ * work.
+ */
 function restartColdRun(track: Track, now: number): Track {
   const { scorecard, run } = track;
   if (!run?.isCold) return track;
@@ -231,7 +235,7 @@ function stepRun(
   };
 }
 
-/** It includes the work with a rollout's candidate, or a run could not end while all instances are holders. */
+/** Also counts the work with a rollout's candidate. Otherwise, a run could not end while all instances have one. */
 function countGoodEvents({ signal, group }: Scorecard, { app }: AppContext, { newWork }: TrackStep): number {
   const { shortfall, work } = scoreWork(
     signal,

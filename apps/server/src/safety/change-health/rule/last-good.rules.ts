@@ -40,6 +40,7 @@ export function findLastGoodIndexes(window: HealthWindow, app: string): Readonly
   const keys = new Set(inUse.flatMap((change) => change.keys));
   const indexes = new Map<string, number>();
   for (const change of untested)
+    // The last good value is the one just before the config's oldest untested change.
     for (const key of change.keys) if (keys.has(key) && !indexes.has(key)) indexes.set(key, change.index - 1);
   return indexes;
 }
@@ -94,44 +95,70 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   );
   // The values that have ended a failure are good, so the next Restore does not undo that fix.
   const fixIndex = Math.max(0, ...app.failures.filter(affectsWholeApp).map(({ recoveredAfter = 0 }) => recoveredAfter));
-  /** `later` has the newer changes that stay untested, oldest first. */
-  const keepUntested = (change: UntestedChange, later: readonly UntestedChange[]): UntestedChange | [] => {
-    const successor = untested.find(
-      ({ index, keys }) => index > change.index && keys.some((key) => change.keys.includes(key)),
-    );
-    const untestedSuccessor = later.find(({ index }) => index === successor?.index);
-    // A doubtful change that was replaced stays untested with its successor. Restore would otherwise return to it.
-    if (isSuspectIn(app, change) || (untestedSuccessor && wasSuspectAt(change, untestedSuccessor, app))) return change;
-    if (isHiddenByFix(change, context)) return { ...change, hiddenUntil: now };
-    if (change.index <= fixIndex && !change.isPending && hasWorked(change, context)) return [];
-    if (untestedSuccessor && wasReplacedDuringSigns(change, untestedSuccessor, window)) return change;
-    if (hasDoneGoodWork(change, app, signsSince ?? now)) return [];
-    if (signsSince !== undefined || change.isPending) return change;
-    const ageMs = now - (change.hiddenUntil ?? change.restartedAt ?? change.at);
-    if (ageMs >= minTestMs && isUpWithoutCounts(context)) return [];
-    return ageMs < watchMs ? change : endWatch(change, context);
-  };
   // A younger change is examined again in the next step, because the app may not have reported its use yet.
   const examined = changes.findLast(({ at }) => now - at >= minTestMs);
   return {
     app: app.app,
     index: Math.max(lastGoodOf(window, app.app).index, examined?.index ?? 0, fixIndex),
+    // The newest change is decided first, because an older one can stay untested with its successor.
     untested: addUntested(untested, unlisted).reduceRight<readonly UntestedChange[]>(
-      (later, change) => [keepUntested(change, later), later].flat(),
+      (later, change) => [keepIfUntested(change, { later, fixIndex, signsSince }, context), later].flat(),
       [],
     ),
   };
+}
+
+interface TestFacts {
+  /** The newer changes that stay untested, oldest first. */
+  readonly later: readonly UntestedChange[];
+  /** The log index of the newest change after which the app has recovered, or 0. */
+  readonly fixIndex: number;
+  readonly signsSince: number | undefined;
+}
+
+/**
+ * Returns the change if it stays untested, or an empty list if it becomes one of the last good values. The first rule
+ * that applies decides. A change's successor is the next untested change of one of its configs.
+ */
+function keepIfUntested(
+  change: UntestedChange,
+  { later, fixIndex, signsSince }: TestFacts,
+  context: AppContext,
+): UntestedChange | [] {
+  const { window, app, untested, now } = context;
+  const successor = untested.find(
+    ({ index, keys }) => index > change.index && keys.some((key) => change.keys.includes(key)),
+  );
+  const untestedSuccessor = later.find(({ index }) => index === successor?.index);
+  // A doubtful change that was replaced stays untested with its successor. Restore would otherwise return to it.
+  if (isSuspectIn(app, change) || (untestedSuccessor && wasSuspectAt(change, untestedSuccessor, app))) return change;
+  if (isHiddenByFix(change, context)) return { ...change, hiddenUntil: now };
+  const wasPartOfRecovery = change.index <= fixIndex && !change.isPending && hasWorked(change, context);
+  if (wasPartOfRecovery) return [];
+  if (untestedSuccessor && wasReplacedDuringSigns(change, untestedSuccessor, window)) return change;
+  if (hasDoneGoodWork(change, app, signsSince ?? now)) return [];
+  // The remaining rules rest on time alone, which proves nothing during signs of a failure, or before a restart.
+  if (signsSince !== undefined || change.isPending) return change;
+  const ageMs = now - (change.hiddenUntil ?? change.restartedAt ?? change.at);
+  if (ageMs >= minTestMs && isUpWithoutCounts(context)) return [];
+  return ageMs < watchMs ? change : endWatch(change, context);
 }
 
 /** Returns whether the change was the suspect of a failure that had not ended when its successor was made. */
 const wasSuspectAt = ({ index }: UntestedChange, successor: UntestedChange, { failures }: WatchedApp): boolean =>
   failures.some(({ suspects, recoveredAt = Infinity }) => suspects.includes(index) && recoveredAt >= successor.at);
 
-/** A staged fix ends a failure while the suspect is still the published value, which a halt brings back. */
+/**
+ * Returns whether the change is a suspect whose config has a candidate in a running rollout. That candidate can end the
+ * failure, but the suspect is still the published value, and a halt would restore it.
+ */
 const isHiddenByFix = ({ index, keys }: UntestedChange, { app, candidateKeys = [] }: AppContext): boolean =>
   keys.some((key) => candidateKeys.includes(key)) && app.failures.some(({ suspects }) => suspects.includes(index));
 
-/** While the successor is pending, the app's work is that of the change itself, which can then prove it. */
+/**
+ * Returns whether the successor replaced the change while the app showed signs of a failure. A pending successor does
+ * not count, because the app still runs the change, whose work can then test it.
+ */
 const wasReplacedDuringSigns = ({ keys }: UntestedChange, successor: UntestedChange, window: HealthWindow): boolean =>
   !successor.isPending &&
   window.keys.some(({ key, replacedDuringSigns }) => keys.includes(key) && replacedDuringSigns?.to === successor.at);
@@ -141,7 +168,10 @@ function hasDoneGoodWork(change: UntestedChange, { work }: WatchedApp, until: nu
   return count >= minSampleSize && healthyMs >= minTestMs;
 }
 
-/** A change can arrive just before a recovery that an earlier one has brought, and fail afterwards. */
+/**
+ * Returns whether the change has done any good work. A recovery alone does not show that: the change can arrive just
+ * before a recovery that is due to an earlier one, and fail afterwards.
+ */
 const hasWorked = (change: UntestedChange, context: AppContext): boolean =>
   isUpWithoutCounts(context) ||
   sumCountedWork(context.app.work, change, { from: change.hiddenUntil ?? change.at, to: Infinity }).count > 0;

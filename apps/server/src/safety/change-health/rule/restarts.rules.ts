@@ -1,6 +1,7 @@
 // An app that reads its configs only at startup first uses a change when it restarts, which can be days later. Until
 // then, the change is pending among the app's untested changes (last-good.rules.ts). The restart is noted in the window,
 // and watched as if the change had been published then. window.rules.ts defines the terms.
+// An agent runs a service as its child, and its `loads` are the starts and reloads of that service.
 //
 // Times are on the leader's clock.
 import { groupBy } from '../../../common/group-by';
@@ -42,14 +43,14 @@ export function followRestarts(
   for (const change of changes) {
     const isLacking = isLackedBySome(change, starts.processes, pendingKeys);
     const needsRestart = isLacking || change.isPending || change.restartedAt !== undefined;
-    const times = needsRestart ? findStartTimes(change, starts) : [];
-    const restartedAt = change.restartedAt ?? (times.length > 0 ? Math.min(...times) : undefined);
+    const startTimes = needsRestart ? findStartTimes(change, starts) : [];
+    const restartedAt = change.restartedAt ?? (startTimes.length > 0 ? Math.min(...startTimes) : undefined);
     // A change also stops waiting without a restart, as when it is undone.
     const isStillWaiting = isLacking || (change.isPending && !isUsedBySome(change, starts));
     untested.push({ ...change, restartedAt, isPending: (restartedAt === undefined && isStillWaiting) || undefined });
-    if (restartedAt === undefined || times.length === 0) continue;
+    if (restartedAt === undefined || startTimes.length === 0) continue;
     const { index, at, keys } = change;
-    restarts.push({ app: starts.app, change: { index, at, keys }, at: restartedAt, lastAt: Math.max(...times) });
+    restarts.push({ app: starts.app, change: { index, at, keys }, at: restartedAt, lastAt: Math.max(...startTimes) });
   }
   return { untested, restarts };
 }
@@ -84,6 +85,7 @@ function findStartTimes(change: UntestedChange, { processes, failedRestarts, now
   const byInstance = groupBy(processes, ({ instance }) => instance);
   const started = processes.flatMap((process) => {
     const peers = (byInstance.get(process.instance) ?? []).filter(({ isAgent }) => !isAgent);
+    // A side process, such as a cron job, runs alongside the service, so its start is no restart.
     const isServiceStart = (): boolean => hadTimeToReport(process, now) && !isSideProcess(process, peers);
     const times = process.isAgent && process.loads ? process.loads.map(({ at }) => at) : [process.startedAt];
     return times
@@ -112,14 +114,14 @@ export function followTurns(
 const isMarkOf = ({ app, index }: RestartMark, restart: Restart): boolean =>
   app === restart.app && index === restart.change.index;
 
-const isSame = (a: Restart, b: Restart): boolean => a.app === b.app && a.change.index === b.change.index;
+const isSameRestart = (a: Restart, b: Restart): boolean => a.app === b.app && a.change.index === b.change.index;
 
 /** A further start of the same app extends the watch. A full window takes no more restarts. */
 export function withRestarts(window: HealthWindow, found: readonly Restart[]): HealthWindow {
   if (found.length === 0) return window;
   const restarts = [...(window.restarts ?? [])];
   for (const restart of found) {
-    const position = restarts.findIndex((known) => isSame(known, restart));
+    const position = restarts.findIndex((known) => isSameRestart(known, restart));
     const known = restarts[position];
     const keyCount = [...restarts, restart].reduce((count, { change }) => count + change.keys.length, 0);
     if (known) restarts[position] = { ...known, lastAt: Math.max(known.lastAt, restart.lastAt) };
@@ -132,8 +134,8 @@ export function withRestarts(window: HealthWindow, found: readonly Restart[]): H
 function withMarks(window: HealthWindow): HealthWindow {
   const { id: windowId, restarts = [], restartMarks = [] } = window;
   // A restart from before a roll-over keeps the mark of the window in which its watch began.
-  const own = restarts.filter(({ at }) => at >= window.startedAt);
-  const earlier = restartMarks.filter((mark) => !own.some((restart) => isMarkOf(mark, restart)));
-  const current = own.map(({ app, change }) => ({ app, index: change.index, windowId }));
+  const begunInWindow = restarts.filter(({ at }) => at >= window.startedAt);
+  const earlier = restartMarks.filter((mark) => !begunInWindow.some((restart) => isMarkOf(mark, restart)));
+  const current = begunInWindow.map(({ app, change }) => ({ app, index: change.index, windowId }));
   return { ...window, restartMarks: [...earlier, ...current].slice(-maxMarks) };
 }

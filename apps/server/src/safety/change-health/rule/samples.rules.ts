@@ -65,6 +65,8 @@ export function countsRequests({ app, processes }: AppContext): boolean {
 export function takeSamples(context: AppContext, previousReports: LastReports): StepWork {
   const { window, processes, now } = context;
   const changes = [...context.untested, ...context.restarts.map(({ change }) => change), ...context.changes];
+  // Orders the values that processes run: the log index up to which they have all changes, or Infinity if they lack
+  // none.
   const indexOf = (values: RunningValues): number => findMissingChanges(values, changes).index ?? Infinity;
   // A process without a report may not have told its pending configs yet.
   const running = processes
@@ -81,7 +83,9 @@ export function takeSamples(context: AppContext, previousReports: LastReports): 
   const judgedWork = newWork.filter(
     ({ process, from, at }) => !isInRollout(process, at) && !hadCandidate(process, from),
   );
-  // Values that fail must not be diluted once they have been replaced, as by an undo that needs a restart.
+  // The scorecards also score the samples that are not `isPending` on their own, so that the others cannot dilute their
+  // failures. Normally, those samples are the ones with the newest values. But if some untested values mostly fail
+  // (`failingIndex`), their samples are scored on their own instead, even after an undo that needs a restart.
   const runsUntested = ({ values }: NewWork): boolean => context.untested.some((change) => hasChange(values, change));
   const workByValues = groupBy(judgedWork.filter(runsUntested), ({ values }) => indexOf(values));
   const [failingIndex] = [...workByValues].find(([, items]) => hasMostlyFailed(sumRequests(items))) ?? [];

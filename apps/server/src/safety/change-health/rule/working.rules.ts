@@ -1,5 +1,6 @@
-// Decides whether an app works right now, which Home shows in green, and what its restart turns may do. Both need a
-// faster answer than a verdict, and neither blames a change. window.rules.ts defines the terms.
+// Decides whether an app works right now, which the console's Home page shows in green. It also builds the app's
+// `Gate`, which tells the restart turns whether more instances may restart (../../turns/rule/gate.rules.ts). Both need
+// a faster answer than a verdict, and neither blames a change. window.rules.ts defines the terms.
 // Times are on the leader's clock.
 import { groupBy } from '../../../common/group-by';
 import { type Counters, noCounters } from '../../instances/counters.rules';
@@ -67,30 +68,35 @@ function findDownInstances({ app, processes, failedRestarts, awaitedInstances, n
   return instancesOf([...failedRestarts, ...crashed, ...heldDown]);
 }
 
-/** Without good work, an instance is forgotten once it has been idle, gone or replaced for long enough. */
+/**
+ * Returns whether a failing instance stays in the list. Without good work, it is forgotten once it has been idle, gone
+ * or replaced for long enough. An instance is awaited if the restart turns expect it to return.
+ */
 function isRemembered(
-  [instance, { at, isDown }]: readonly [string, InstanceFailure],
+  [instance, { at: failedAt, isDown }]: readonly [string, InstanceFailure],
   newWork: readonly NewWork[],
   context: AppContext,
 ): boolean {
   const { processes, awaitedInstances, now } = context;
-  const own = processes.filter((process) => process.instance === instance);
-  const connected = own.filter(({ isConnected }) => isConnected);
+  const ofInstance = processes.filter((process) => process.instance === instance);
+  const connected = ofInstance.filter(({ isConnected }) => isConnected);
   if (connected.some(({ hasProblem }) => hasProblem)) return true;
   const isAwaited = instancesOf(awaitedInstances).includes(instance);
-  const idleSince = isAwaited ? Math.max(at, ...connected.map(({ startedAt }) => startedAt)) : at;
+  const idleSince = isAwaited ? Math.max(failedAt, ...connected.map(({ startedAt }) => startedAt)) : failedAt;
   if (connected.length > 0) return now - idleSince < (countsRequests(context) ? maxPauseMs : reportMs);
-  const wasRemoved = own.some(
-    ({ isAgent, wasStopped, lastSeenAt }) => isAgent && wasStopped && lastSeenAt > at - recentWorkMs,
+
+  // No process of the instance is connected. If its agent was told to stop, as in a scale-in, it will not return.
+  const wasRemoved = ofInstance.some(
+    ({ isAgent, wasStopped, lastSeenAt }) => isAgent && wasStopped && lastSeenAt > failedAt - recentWorkMs,
   );
   // A supervisor's back-off can last minutes, in which the good work of the others is no recovery.
   if (isAwaited && !wasRemoved) return true;
-  if (!isDown || wasRemoved) return now - at < silentAfterMs;
+  if (!isDown || wasRemoved) return now - failedAt < silentAfterMs;
   // A supervisor waits before it starts a failed instance again, or starts another one in its place.
   const isReplaced = newWork.some(
-    ({ process, work }) => (process.agent ?? process).startedAt > at - recentWorkMs && countSuccesses([work]) > 0,
+    ({ process, work }) => (process.agent ?? process).startedAt > failedAt - recentWorkMs && countSuccesses([work]) > 0,
   );
-  return !isReplaced && now - at < replacementMs;
+  return !isReplaced && now - failedAt < replacementMs;
 }
 
 /** An instance keeps failing until it does good work, even while it restarts. */
@@ -118,21 +124,21 @@ export function toGate(
 ): Gate | undefined {
   const { app, processes, untested } = context;
   if (!processes.some(({ takesTurns }) => takesTurns)) return undefined;
-  const known = app.gate?.provenIndex ?? 0;
+  const previousIndex = app.gate?.provenIndex ?? 0;
   const failing = processes.filter((it) => it.isConnected && latestWork.failingInstances.has(it.instance));
   const failingInstances = instancesOf(failing).toSorted();
   if (isSuspected || app.failures.some(isOngoing)) {
     const affectedInstances = failing.length === 0 ? findAffectedInstances(recentCounts) : undefined;
-    return { provenIndex: known, isSuspected: isSuspected || undefined, failingInstances, affectedInstances };
+    return { provenIndex: previousIndex, isSuspected: isSuspected || undefined, failingInstances, affectedInstances };
   }
-  const provenIndex = findProvenIndex(known, context);
+  const provenIndex = findProvenIndex(previousIndex, context);
   // Each change of the gate is written to the log, so single failures are listed only while a trial can need them.
   const mayHaveTrial = untested.some(({ index }) => index > provenIndex);
   return mayHaveTrial && failing.length > 0 ? { provenIndex, failingInstances } : { provenIndex };
 }
 
-/** One index stands for all changes up to it, so it stops before the first that is unproven. */
-function findProvenIndex(known: number, context: AppContext): number {
+/** Returns the log index up to which all changes have done good work. It stops before the first unproven change. */
+function findProvenIndex(previousIndex: number, context: AppContext): number {
   const { app, processes, untested } = context;
   // A service that does not load its agent's configs is asked to report only once the app has a gate.
   const haveAllReported = app.gate !== undefined && processes.some(({ report }) => report !== null);
@@ -141,7 +147,7 @@ function findProvenIndex(known: number, context: AppContext): number {
     const { count, healthyMs } = sumCountedWork(app.work, change, { from: change.at, to: Infinity });
     return needsNoWork || (count >= minSampleSize && healthyMs >= minProofMs);
   };
-  const firstUnproven = untested.find((change) => change.index > known && !isProven(change));
+  const firstUnproven = untested.find((change) => change.index > previousIndex && !isProven(change));
   const proven = untested.filter(({ index }) => index < (firstUnproven?.index ?? Infinity));
-  return Math.max(known, ...proven.map(({ index }) => index));
+  return Math.max(previousIndex, ...proven.map(({ index }) => index));
 }

@@ -25,15 +25,20 @@ export class HealthReportsController {
   })
   @ApiResponse({ status: 204, description: 'Recorded, or the rollout has ended' })
   @Problems(
-    ...([
-      'validation-failed',
-      'malformed-json',
-      'invalid-api-key',
-      'payload-too-large',
-      'unsupported-media-type',
-    ] as const),
-    ...(['value-not-representable', 'request-timeout', 'rate-limited', 'internal-error'] as const),
-    ...(['no-leader', 'not-ready', 'overloaded', 'timeout', 'outcome-unknown'] as const),
+    'validation-failed',
+    'malformed-json',
+    'invalid-api-key',
+    'payload-too-large',
+    'unsupported-media-type',
+    'value-not-representable',
+    'request-timeout',
+    'rate-limited',
+    'internal-error',
+    'no-leader',
+    'not-ready',
+    'overloaded',
+    'timeout',
+    'outcome-unknown',
   )
   report(@Body() dto: HealthReportDto, @Req() request: ContextRequest): Promise<void> {
     return this.reports.accept(dto, request);

@@ -56,7 +56,13 @@ type Details = Pick<
 const maxListedInstances = 500;
 const maxListedEvents = 100;
 
-/** Selects the last step of each change request's latest attempt, also from the owners ($4) that $1 links from. */
+/**
+ * Selects the last event of each change request's rollout, the newest attempt first.
+ * - $1: the listed projects
+ * - $2: the cursor, which is the attempt below which the page begins
+ * - $3: the maximum number of rows
+ * - $4: the owners of shared configs that those projects link. Their rollouts count if a listed project takes part.
+ */
 const latestEventsSql = `SELECT request_id, index, type FROM (
     SELECT DISTINCT ON (request_id) request_id, index, type, attempt, project_id, consumers FROM rollout_events
     WHERE project_id = ANY ($1::text[] || $4::text[]) ORDER BY request_id, index DESC
@@ -65,7 +71,7 @@ const latestEventsSql = `SELECT request_id, index, type FROM (
 /**
  * The server publishes a rollout, so its `finished` event has no actor. If a user has skipped the remaining stages, only
  * the audit log names them. The summaries of released commands never change, and start with the name of the API token
- * if one was used.
+ * if one was used. This is a subquery of `eventsSql`, which defines `event` and passes the change request's ID as $1.
  */
 const finisherSql = String.raw`SELECT audit.actor_id FROM audit_records AS audit
   WHERE event.type = 'finished' AND audit.command = 'rollout.control@1' AND audit.index BETWEEN event.attempt AND event.index
@@ -76,6 +82,13 @@ const finisherSql = String.raw`SELECT audit.actor_id FROM audit_records AS audit
 const eventsSql = `SELECT index, type, at, coalesce(actor_id, (${finisherSql})) AS actor_id,
   attempt, stage, reason FROM rollout_events AS event WHERE request_id = $1 ORDER BY index DESC LIMIT ${maxListedEvents}`;
 
+/** A row of `latestEventsSql`. */
+interface EventKey extends Pick<RolloutEventEntity, 'type'> {
+  readonly request_id: string;
+  readonly index: string;
+}
+
+/** A row of `eventsSql`. */
 interface EventRow extends Pick<RolloutEventEntity, 'type' | 'stage' | 'reason'> {
   readonly index: string;
   readonly attempt: string;
@@ -83,7 +96,13 @@ interface EventRow extends Pick<RolloutEventEntity, 'type' | 'stage' | 'reason'>
   readonly actor_id: string | null;
 }
 
-/** Describes rollouts. For an active one, every node computes the same verdict as the leader. */
+/**
+ * Describes rollouts. For an active one, every node computes the same verdict as the leader.
+ *
+ * An attempt is one run of a rollout, identified by the log index of its start. A holder is an instance that has the
+ * change. A `RolloutView` is the part of a rollout that the caller may see: a user who has a role only in a project
+ * that links the configs (a consumer) does not see the owner's apps.
+ */
 @Injectable()
 export class RolloutReader {
   constructor(
@@ -95,40 +114,28 @@ export class RolloutReader {
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
-  async list(
-    { projectId, environments, shared, only, limit, cursor }: ListRolloutsQuery,
-    context: RequestContext,
-  ): Promise<Page<RolloutSummaryDto>> {
+  async list(query: ListRolloutsQuery, context: RequestContext): Promise<Page<RolloutSummaryDto>> {
+    const { shared, only, limit, cursor } = query;
     const { state, appliedIndex } = this.consensus;
-    const family =
-      projectId !== undefined && environments === 'true' ? requireVisibleFamily(state, context, projectId) : undefined;
-    if (projectId !== undefined && !family)
-      this.consensus.checkPermission(projectRole('viewer'), context, { projectId });
-    const visible =
-      projectId === undefined
-        ? (projectsVisibleTo(state, context) ?? Array.from(state.of(projects).all(), ({ id }) => id))
-        : (family ?? [projectId]);
-    const projectIds = new Set([...visible].filter((id) => state.of(projects).get(id)));
+    const projectIds = new Set(this.#selectProjects(query, context).filter((id) => state.of(projects).get(id)));
     const ownerIds = shared === 'true' ? ownersLinkedBy(state, [...projectIds]) : [];
     const isListed = (row: Rollout): boolean =>
       projectIds.has(row.projectId) || (ownerIds.includes(row.projectId) && hasConsumerIn(row, projectIds));
     const canSee = (id: string): boolean => projectIds.has(id) || isVisible(state, context, id);
-    const below = cursor === undefined ? Number.MAX_SAFE_INTEGER : Number(decodeCursor(cursor, 1)[0]);
-    if (!Number.isSafeInteger(below)) rejectCursor();
+    const belowAttempt = cursor === undefined ? Number.MAX_SAFE_INTEGER : Number(decodeCursor(cursor, 1)[0]);
+    if (!Number.isSafeInteger(belowAttempt)) rejectCursor();
+    const matchesOnly = (row: Rollout): boolean => isActive(row) || (only === 'unfinished' && row.state === 'halted');
+    // Active and halted rollouts are in the state. The unfiltered list also has ended ones, so it needs the history.
     const rows: readonly Rollout[] = only
       ? await this.#withoutSuperseded(
           [...state.of(rollouts).all()].filter(
-            (row) =>
-              (isActive(row) || (only === 'unfinished' && row.state === 'halted')) &&
-              isListed(row) &&
-              row.attempt < below,
+            (row) => matchesOnly(row) && isListed(row) && row.attempt < belowAttempt,
           ),
           context,
         )
       : await this.history.at(appliedIndex, context.deadline, async (transaction) => {
-          const keys = await transaction.query<
-            { request_id: string; index: string; type: RolloutEventEntity['type'] }[]
-          >(latestEventsSql, [[...projectIds], below, limit + 1, ownerIds]);
+          const parameters = [[...projectIds], belowAttempt, limit + 1, ownerIds];
+          const keys = await transaction.query<EventKey[]>(latestEventsSql, parameters);
           const where = keys.map(({ request_id: requestId, index, type }) => ({
             requestId,
             index: Number(index),
@@ -145,6 +152,17 @@ export class RolloutReader {
       },
       ({ attempt }) => [attempt],
     );
+  }
+
+  /** Returns the IDs of the projects that the query covers. Rejects if it names one that the caller may not see. */
+  #selectProjects({ projectId, environments }: ListRolloutsQuery, context: RequestContext): readonly string[] {
+    const { state } = this.consensus;
+    if (projectId === undefined)
+      return [...(projectsVisibleTo(state, context) ?? Array.from(state.of(projects).all(), ({ id }) => id))];
+    const family = environments === 'true' ? requireVisibleFamily(state, context, projectId) : undefined;
+    if (family) return [...family];
+    this.consensus.checkPermission(projectRole('viewer'), context, { projectId });
+    return [projectId];
   }
 
   async #withoutSuperseded(rows: readonly Rollout[], { deadline }: RequestContext): Promise<readonly Rollout[]> {
@@ -251,6 +269,7 @@ export class RolloutReader {
 
 type StatedInstance = InstanceName & { readonly state: InstanceState };
 
+/** Returns whether the reason for a halt may contain text from an instance that has rejected the change. */
 function quotesInstance(reason: string | null, apps: readonly AppProgress[], keys: readonly string[]): boolean {
   const rejecting = apps.flatMap(({ app, picked }) =>
     picked.filter(({ hasRejected }) => hasRejected).map(({ instance }) => ({ app, instance })),
@@ -260,7 +279,7 @@ function quotesInstance(reason: string | null, apps: readonly AppProgress[], key
   return rejecting.length > 0 && !rejecting.some(isWithheld);
 }
 
-/** A query can name the holders of all consumers. */
+/** A consumer sees no checks, because a check's query can name the holders of all other consumers. */
 const visibleChecksOf = (rollout: Rollout, { owner }: RolloutView) => (owner === undefined ? checksOf(rollout) : []);
 
 function listInstances(
@@ -276,6 +295,7 @@ function listInstances(
       .map((entry): StatedInstance => {
         const name = { app, instance: entry.instance };
         const state = stateOf(entry, byInstance.get(instanceKeyOf(name)) ?? [], now);
+        // A holder is not shown as healthy while the work of its app's holders is failing.
         return { ...name, state: state === 'healthy' && failingApps.has(app) ? 'candidate' : state };
       }),
   );
@@ -294,14 +314,15 @@ function stateOf({ lostAt }: PickedInstance, processes: readonly ObservedProcess
   return connected.every((process) => reportOf(process)?.status === 'healthy') ? 'healthy' : 'candidate';
 }
 
+function finalStateOf({ hasRejected, lostAt }: PickedInstance): InstanceState {
+  if (hasRejected) return 'rejected';
+  return lostAt === undefined ? 'former' : 'silent';
+}
+
 /** Lists the former holders, because programs that copied a candidate need a restart after a halt. */
 function describeEnded(rollout: Rollout, view: RolloutView): Details {
   const former = appsOf(rollout).flatMap(({ app, picked }) =>
-    picked.map(({ instance, hasRejected, lostAt }): StatedInstance => ({
-      app,
-      instance,
-      state: hasRejected ? 'rejected' : lostAt === undefined ? 'former' : 'silent',
-    })),
+    picked.map((entry): StatedInstance => ({ app, instance: entry.instance, state: finalStateOf(entry) })),
   );
   const checks = visibleChecksOf(rollout, view).map((check) => ({ ...check, sentQuery: null, results: [] }));
   return {

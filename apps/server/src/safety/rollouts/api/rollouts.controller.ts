@@ -27,9 +27,19 @@ const controlProblems: readonly ProblemCode[] = ['rollout-not-found', 'rollout-n
 const startProblems: readonly ProblemCode[] = [
   ...writePolicyProblems,
   'state-too-large',
-  ...(['request-not-found', 'request-changed', 'request-closed', 'request-not-ready'] as const),
-  ...(['rollout-not-ready', 'no-participants', 'version-conflict', 'config-not-found', 'schema-not-found'] as const),
-  ...(['content-invalid', 'validation-cut-off', 'secrets-key-missing', 'too-many-secrets'] as const),
+  'request-not-found',
+  'request-changed',
+  'request-closed',
+  'request-not-ready',
+  'rollout-not-ready',
+  'no-participants',
+  'version-conflict',
+  'config-not-found',
+  'schema-not-found',
+  'content-invalid',
+  'validation-cut-off',
+  'secrets-key-missing',
+  'too-many-secrets',
 ];
 
 @ApiTags('Rollouts')

@@ -26,8 +26,9 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
 import { type Consumer, findConsumers, locateApp } from '../../instances/consumers.rules';
 import type { InstanceIdentity } from '../../instances/instance';
+import type { InstanceDto } from '../../instances/instances.dto';
 import { InstancesService } from '../../instances/instances.service';
-import { nameOf, type Process } from '../../judging/process.rules';
+import { type InstanceName, nameOf, type Process } from '../../judging/process.rules';
 import { controlRollout, type RolloutAction } from '../commands/control-rollout.command';
 import { startRotation, type StartRotation } from '../commands/roll-out-rotation.command';
 import { checksFor, startRollout } from '../commands/start-rollout.command';
@@ -51,6 +52,7 @@ import type {
 interface StartOptions {
   /** Whether the schedule or the last approval starts it, not a user. */
   readonly isDue: boolean;
+  /** Whether the change is published without stages if there is no participant. Otherwise, the start is rejected. */
   readonly allowsUnstaged: boolean;
 }
 
@@ -62,7 +64,7 @@ export interface AppProcess {
   readonly isAgent: boolean;
 }
 
-/** Returns the result for each qualified app. */
+/** Asks the processes whether they count requests or jobs. Returns the result for each qualified app. */
 type SurveyCounting = (processes: readonly AppProcess[]) => Promise<ReadonlyMap<string, Counting>>;
 
 function toAppProcess(process: Process, ownerId: string, consumers: readonly Consumer[]): AppProcess {
@@ -71,7 +73,13 @@ function toAppProcess(process: Process, ownerId: string, consumers: readonly Con
   return { qualifiedApp: process.app, projectId, identity: { app, instance, client }, isAgent };
 }
 
-/** Starts rollouts, and carries out what users ask of them. */
+/**
+ * Starts, previews and controls rollouts for users. `RolloutConductor` then drives them on the leader.
+ *
+ * A rollout tries the values of a change request (its candidates) on more instances in each stage. Participants are the
+ * connected instances that can take candidates, and bystanders are those that cannot. A consumer is another project
+ * that links the configs. A rotation is a change request for a secret's new value.
+ */
 @Injectable()
 export class RolloutsService implements OnModuleInit {
   #surveyCounting: SurveyCounting = () => Promise.resolve(new Map());
@@ -106,7 +114,7 @@ export class RolloutsService implements OnModuleInit {
       if (changeRequest.hash !== hash) reject('request-changed');
       await this.#start(changeRequest, { isDue: false, allowsUnstaged: unstaged }, context);
     }
-    return this.#finishIfAsked(requestId, context);
+    return this.#finishIfDecided(requestId, context);
   }
 
   /** Rejects if the safeguards, the instances or the checks would keep this rollout from starting now. */
@@ -125,7 +133,8 @@ export class RolloutsService implements OnModuleInit {
     const changeRequest = { id: randomUUID(), projectId, stages, checks: serializeChecks(dto.checks), ignore };
     const planned = { projectId, keys, stages: stagesOf(changeRequest) ?? [] };
     if (keys.length === 0) return { stages: planned.stages, warnings: [] };
-    await this.#cutFirstStage(changeRequest, keys, unstaged);
+    // The plan is discarded. It is made only because it rejects as a real start would.
+    await this.#planFirstStage(changeRequest, keys, unstaged);
     const consumers = findConsumers(this.consensus.state, projectId, keys);
     const audience = await this.survey.audienceOf({ projectId, keys, consumers });
     const dueChanges = await this.dueChanges.findWarnings(planned, deadline);
@@ -162,7 +171,7 @@ export class RolloutsService implements OnModuleInit {
           : '';
       reject('rollout-not-ready', `The rollout is ${state} already.${hint}`);
     }
-    return this.#finishIfAsked(requestId, context);
+    return this.#finishIfDecided(requestId, context);
   }
 
   /** Keeps rejected commands out of the log, so that a retry can succeed once the cause is gone. */
@@ -171,8 +180,11 @@ export class RolloutsService implements OnModuleInit {
     if (outcome.status === 'rejected') throw new Rejected(outcome.code, outcome.detail);
   }
 
-  /** The leader finishes the rollout if this node fails to. */
-  async #finishIfAsked(requestId: string, context: RequestContext): Promise<RolloutDto> {
+  /**
+   * Publishes the change if the rollout is `finishing`, as after a start without stages or an early finish. If this
+   * node fails to, the leader does it. Returns the rollout in either case.
+   */
+  async #finishIfDecided(requestId: string, context: RequestContext): Promise<RolloutDto> {
     const rollout = activeRolloutOf(this.consensus.state, requestId);
     if (rollout?.state === 'finishing')
       await this.conductor.finish(rollout).catch((error: unknown) => {
@@ -198,7 +210,7 @@ export class RolloutsService implements OnModuleInit {
       const payload = { requestId: changeRequest.id, isDue, checkedIndex };
       this.#precheck(startRotation, { ...payload, apps: [] }, context);
       const keys = requireStageableConfigs(this.consensus.state, rotation.pending).map(({ key }) => key);
-      return { ...payload, apps: await this.#cutFirstStage(changeRequest, keys, allowsUnstaged) };
+      return { ...payload, apps: await this.#planFirstStage(changeRequest, keys, allowsUnstaged) };
     };
     await validateAndPropose(this.consensus, startRotation, prepare, context);
   }
@@ -210,12 +222,13 @@ export class RolloutsService implements OnModuleInit {
   ): Promise<void> {
     const changeset = await this.publisher.toChangeset(changeRequest, context, { isDue });
     const prepareChangeset = await this.writer.preparePayload(changeset, context);
+    // `validateAndPropose` may call `prepare` again, and the first stage is planned only once.
     let apps: readonly AppProgress[] | undefined;
     const prepare = async () => {
       const payload = await prepareChangeset();
       // Missing approvals and roles are reported before anything is asked of the instances and Prometheus.
       this.#precheck(startRollout, { ...payload, apps: [] }, context);
-      apps ??= await this.#cutFirstStage(
+      apps ??= await this.#planFirstStage(
         changeRequest,
         payload.items.map(({ key }) => key),
         allowsUnstaged,
@@ -225,8 +238,11 @@ export class RolloutsService implements OnModuleInit {
     await validateAndPropose(this.consensus, startRollout, prepare, { ...context, isRollback: changeset.isRollback });
   }
 
-  /** Returns no apps if the change is to be published without stages. */
-  async #cutFirstStage(
+  /**
+   * Picks the instances of the first stage, and returns each app's initial progress. Returns no apps if the change is
+   * to be published without stages. Rejects if the instances or the checks do not permit a start.
+   */
+  async #planFirstStage(
     changeRequest: Pick<
       ChangeRequestEntity,
       'id' | 'projectId' | 'stages' | 'checks' | 'ignore' | 'reverts' | 'isRollback'
@@ -245,19 +261,8 @@ export class RolloutsService implements OnModuleInit {
       });
     if (participants.length === 0) {
       if (allowsUnstaged) return [];
-      const { items } = await this.instances.listAcross({ projectId, keys, consumers });
-      const broken = items.find(({ appliedIndex, problem }) => appliedIndex === 0 && problem !== undefined);
-      const cause =
-        bystanders.length === 0
-          ? 'No connected instance follows these configs.'
-          : `None of the connected instances can use candidates: ${listNames(bystanders.map(nameOf))}.`;
-      throw rejectionWithAdvice(
-        'no-participants',
-        broken
-          ? `${cause} ${nameOf(qualifyName(broken.consumer, broken))} has never been healthy: ${broken.problem}.`
-          : cause,
-        'To publish the change immediately instead, start it with "unstaged": true (cg: --unstaged).',
-      );
+      const { items } = await this.instances.listWithConsumers({ projectId, keys, consumers });
+      throw noParticipantsRejection(items, bystanders);
     }
     await this.checks.requireGood(
       checksFor(this.consensus.state, changeRequest),
@@ -269,6 +274,22 @@ export class RolloutsService implements OnModuleInit {
     if (changeRequest.reverts || changeRequest.isRollback) return apps;
     // Work proves nothing about a change that no instance has read.
     if (waivesWork(changeRequest) || ignoreOf(changeRequest).includes('reads')) return apps;
+    // Each stage needs successful requests or jobs as soon as an app reports that it counts them.
     return apps.map((app) => ({ ...app, work: 'if-counted' }));
   }
+}
+
+function noParticipantsRejection(instances: readonly InstanceDto[], bystanders: readonly InstanceName[]): Rejected {
+  const neverHealthy = instances.find(({ appliedIndex, problem }) => appliedIndex === 0 && problem !== undefined);
+  const cause =
+    bystanders.length === 0
+      ? 'No connected instance follows these configs.'
+      : `None of the connected instances can use candidates: ${listNames(bystanders.map(nameOf))}.`;
+  return rejectionWithAdvice(
+    'no-participants',
+    neverHealthy
+      ? `${cause} ${nameOf(qualifyName(neverHealthy.consumer, neverHealthy))} has never been healthy: ${neverHealthy.problem}.`
+      : cause,
+    'To publish the change immediately instead, start it with "unstaged": true (cg: --unstaged).',
+  );
 }

@@ -136,14 +136,15 @@ export class SafeguardsController {
     const current = safeguardsOf(this.consensus.state, projectId);
     const wasWorkRequired = current?.requireWork ?? false;
     const requireWork = dto.requireWork ?? wasWorkRequired;
-    const isAboutWork = requireWork || wasWorkRequired;
-    const command = isAboutWork ? setSafeguardsV2 : setSafeguards;
+    // The payload of version 2 has `requireWork`, so that version is used while the setting is on, and to turn it off.
+    const needsV2 = requireWork || wasWorkRequired;
+    const command = needsV2 ? setSafeguardsV2 : setSafeguards;
     const payload = {
       projectId,
       stages: dto.stages === undefined ? (current?.stages ?? null) : serializeStages(dto.stages),
       checks: dto.checks === undefined ? (current?.checks ?? null) : serializeChecks(dto.checks),
       sizeGuard: dto.sizeGuard ?? current?.sizeGuard ?? false,
-      ...(isAboutWork && { requireWork }),
+      ...(needsV2 && { requireWork }),
     };
     const isWeakening = current !== undefined && isWeaker(current, payload);
     await writeSettings(this.consensus, { command, payload, isWeakening }, dto, context);

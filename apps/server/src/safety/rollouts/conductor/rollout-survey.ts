@@ -188,7 +188,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const participants = distinct(running);
     // `unaffected` instances have a stream, but follow none of the configs.
     const streaming = new Set([...participants, ...nodes.flatMap(({ unaffected }) => unaffected)].map(instanceKeyOf));
-    const listed = withPolling ? (await this.instances.listAcross(query)).items : [];
+    const listed = withPolling ? (await this.instances.listWithConsumers(query)).items : [];
     // A listed instance that has no stream, and has not disappeared (`lost`), must be polling.
     const polling = listed
       .map((item) => qualifyName(item.consumer, item))

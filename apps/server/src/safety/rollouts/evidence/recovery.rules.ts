@@ -4,6 +4,8 @@
 //
 // A streak is the good work of an instance since the halt or its last relapse. See ../../judging/streak.rules.ts. A
 // signal is one measure of work, such as responses. Times are in milliseconds since the epoch.
+// A process is pending if it needs a restart to use a config's current value. A load is a start or reload of a service
+// by its agent.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { type Counters, noCount, noCounters, subtract } from '../../instances/counters.rules';
@@ -34,13 +36,16 @@ export interface Recovery {
   readonly needRestart?: readonly string[];
 }
 
-/** Leaders of release 0.9.0 hand over none of the added fields. */
+/** These fields are optional because a streak that a leader of release 0.9.0 has handed over lacks them. */
 interface InstanceStreak extends Streak {
   /** The instance's work since the halt. */
   readonly total?: Counters;
   /** Identifies its connected processes, or their pools. */
   readonly processIds?: readonly string[];
-  /** The processes that the halt did not make pending. Only a later change can do so. */
+  /**
+   * The `client` IDs of the processes that were seen to need no restart after the halt. If one of them needs a restart
+   * later, the cause is another change.
+   */
   readonly currentClients?: readonly string[];
 }
 
@@ -124,6 +129,7 @@ const needsRestart = ({ connected }: FormerHolder, { currentClients }: InstanceS
     (process) => isPending(process) && mayHaveCandidate(process, rollout) && !currentClients?.includes(process.client),
   );
 
+/** Returns the next `currentClients`. A report counts only once clients have had the time to notice the halt. */
 function listCurrentClients(
   { connected }: FormerHolder,
   { currentClients = [] }: InstanceStreak,

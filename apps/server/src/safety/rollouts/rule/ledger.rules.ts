@@ -150,6 +150,7 @@ function stepApp(
     const withChange = addCounts(known?.withChange ?? noCount, sumWork(signal, workWithChange));
     const goodStreak = extendGoodStreak(signal, samples, known?.goodStreak);
     if (!isResponsesOrOutcomes(signal)) return { ...next, withChange, goodStreak };
+    // A new leader has no counts for this stage, so it starts from the totals that the holders report.
     const earlier = known?.stageCounts ?? inheritStageCounts(sumWork(signal, listMissedTotals(reported, evidence)));
     const stageCounts = addStageCounts(signal, samples, isNewStage ? undefined : earlier);
     return { ...next, withChange, goodStreak, stageCounts };

@@ -11,11 +11,11 @@ import type { AppTurns, CurrentValues } from '../rule/turn.rules';
 /** An instance that waits for a turn on this node. */
 export interface Waiter {
   readonly instance: string;
-  /** Equal for waiters that get the same decision, unless one of them holds a turn or is failing. */
-  readonly kind: string;
+  /** Waiters with the same key get the same refusal, unless one of them holds a turn or is failing. */
+  readonly askKey: string;
   /** Returns its ask, given the current values. */
   toAsk(work: AppWork, app: AppTurns): Ask;
-  /** A granted turn is always in the log. Other decisions can be followed by more. */
+  /** Called after each step that decides its ask. A granted turn is in the log by then. */
   onDecision(status: Decision['status'], ask: Ask, conditions: Conditions): void;
 }
 
@@ -43,8 +43,11 @@ const checkIntervalMs = 500;
 const noSurvey: Survey = { connected: [], isComplete: false };
 
 /**
- * The asks and results of one app on this node. Each step writes all that have arrived in one command, and only if they
- * change the app's turns, so waiting costs the log nothing.
+ * The asks and results of one app on this node. An ask is an instance's request for a turn, which is the permission to
+ * restart, and a result is its report after a start. See ../rule/turn.rules.ts.
+ *
+ * A step applies the results that have arrived, and then decides the ask of every waiter. It writes the outcome in one
+ * command, and only if the app's turns have changed, so waiting costs the log nothing. Steps never overlap.
  */
 export class TurnQueue {
   /** In the order of their arrival. */
@@ -116,7 +119,8 @@ export class TurnQueue {
     if (decisions.some(({ status }) => status === 'waiting')) this.#wakeSoon();
     if (next !== logged) {
       const { result } = await consensus.executeAsSystem(recordTurns, toPayload(state, this.name, next));
-      // Another node has written first, and this one has now applied that.
+      // Another node has written the app's turns first. This node has applied that write by now, so the step is
+      // repeated.
       if (!result.isRecorded) return this.#repeat(results);
     }
     for (const { resolve } of results) resolve();
@@ -128,19 +132,22 @@ export class TurnQueue {
     this.#isStepDue = true;
   }
 
+  /** Decides the asks in the order of their arrival. `next` is the app's turns after all decisions. */
   #decideAll(app: AppTurns, conditions: Conditions) {
     const { state } = this.dependencies.consensus;
     const holders = new Set(app.turns.map(({ instance }) => instance));
     const projectTurnCount = [...state.of(restartTurns).list('byProject', [this.name.projectId])].length;
+    // The app may add as many turns as its project has room for. Beyond that, a waiter gets no decision in this step.
     const maxTurns = app.turns.length + maxTurnsPerProject - projectTurnCount;
     const decisions: { waiter: Waiter; status: Decision['status']; ask: Ask }[] = [];
+    // A refusal is reused for equal asks, so that a large app does not need a decision for each instance.
     const refusals = new Map<string, { status: Decision['status']; ask: Ask }>();
     const troubled = new Set(findTroubledInstances(conditions.work));
     let next = app;
     for (const waiter of this.#waiters) {
       const isHolder = holders.has(waiter.instance);
-      const kind = `${troubled.has(waiter.instance)} ${waiter.kind}`;
-      const refusal = refusals.get(kind);
+      const refusalKey = `${troubled.has(waiter.instance)} ${waiter.askKey}`;
+      const refusal = refusals.get(refusalKey);
       if (!isHolder && next.turns.length >= maxTurns) continue;
       if (!isHolder && refusal) {
         decisions.push({ waiter, ...refusal });
@@ -150,7 +157,7 @@ export class TurnQueue {
       const { status, app: decided } = decide(next, ask, conditions);
       next = decided;
       decisions.push({ waiter, status, ask });
-      if (!isHolder && status !== 'granted') refusals.set(kind, { status, ask });
+      if (!isHolder && status !== 'granted') refusals.set(refusalKey, { status, ask });
     }
     return { next, decisions };
   }

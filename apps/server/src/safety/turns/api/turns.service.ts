@@ -18,14 +18,17 @@ import { TurnQueue, type Waiter } from './turn-queue';
 import { TurnTakers } from './turn-takers';
 import type { TurnAskDto, TurnDto, TurnResultDto } from './turns.dto';
 
-/** It is below the idle timeout of most proxies. */
+/** How long an ask waits for a turn before it gets a response. This is below the idle timeout of most proxies. */
 export const maxWaitMs = 25_000;
 const surveyIntervalMs = 1_000;
 const maxSurveyAgeMs = 2_000;
 
 const queueKeyOf = ({ projectId, app }: AppName): string => JSON.stringify([projectId, app]);
 
-/** Gives turns to the instances that ask this node, and records their results. */
+/**
+ * Gives turns to the instances that ask this node, and records the results of their restarts. A turn is the permission
+ * to restart (see ../rule/turn.rules.ts). An ask is a long poll, which waits in its app's `TurnQueue`.
+ */
 @Injectable()
 export class TurnsService implements OnModuleInit {
   readonly #queues = new Map<string, TurnQueue>();
@@ -83,7 +86,10 @@ export class TurnsService implements OnModuleInit {
     return queue.addResult((app, values, now) => recordResult(app, result, values, now));
   }
 
-  /** If this fails, the leader ends the turn once the holder has stayed away, and another instance is healthy. */
+  /**
+   * Notes the clean shutdown of an instance that has a turn. A failed write is ignored: the leader still ends the turn
+   * once the holder has been absent for long enough, and another instance has started healthy.
+   */
   #recordGoodbye(report: AppliedReport): void {
     const logged = loadTurns(this.consensus.state, report);
     if (recordGoodbye(logged, report, this.consensus.now) === logged) return;
@@ -91,19 +97,23 @@ export class TurnsService implements OnModuleInit {
     queue.addResult((app, _values, now) => recordGoodbye(app, report, now)).catch(() => undefined);
   }
 
+  /**
+   * Finds out once which of the changes are edits, undos or restores. The returned `toAsk` completes the ask in each
+   * step of the queue, because the configs and the app's work can change while the instance waits.
+   */
   async #prepareAsk(dto: TurnAskDto, grant: ApiKeyGrant): Promise<Omit<Waiter, 'onDecision'>> {
     const { projectId, permitted } = grant;
     const { instance, client = '', command, maxUnavailable, exits = false, dropsCandidate = false } = dto;
-    const keys = dto.keys.filter((key) => permitted?.has(key) ?? true);
+    const permittedKeys = dto.keys.filter((key) => permitted?.has(key) ?? true);
     const values = { index: dto.index, candidates: dto.candidates ?? [] };
     const findCurrentChanges = (): AskedChanges => {
-      const found = findChanges(keys, values, currentValuesOf(this.consensus.state, projectId));
-      return keys.length < dto.keys.length ? { ...found, hasForeignChanges: true } : found;
+      const found = findChanges(permittedKeys, values, currentValuesOf(this.consensus.state, projectId));
+      return permittedKeys.length < dto.keys.length ? { ...found, hasForeignChanges: true } : found;
     };
-    const kinds = await this.recoveries.findKinds(projectId, findCurrentChanges().changes, dto.runningIndex);
+    const changeKinds = await this.recoveries.findKinds(projectId, findCurrentChanges().changes, dto.runningIndex);
     const originOf = (change: Change): ChangeOrigin => {
       const replacesCandidate = dropsCandidate && this.recoveries.precedesCandidate(projectId, change);
-      const storedKind = kinds.find((other) => isSameChange(other, change))?.kind ?? 'edit';
+      const storedKind = changeKinds.find((other) => isSameChange(other, change))?.kind ?? 'edit';
       const kind = replacesCandidate ? 'known-good' : storedKind;
       return { kind, madeAt: this.recoveries.findMadeAt(projectId, change) };
     };
@@ -121,8 +131,16 @@ export class TurnsService implements OnModuleInit {
         maxUnavailable,
       };
     };
-    const kind = JSON.stringify([dto.keys, values, kinds, maxUnavailable, dropsCandidate, dto.unready, grant.name]);
-    return { instance, kind, toAsk };
+    const askKey = JSON.stringify([
+      dto.keys,
+      values,
+      changeKinds,
+      maxUnavailable,
+      dropsCandidate,
+      dto.unready,
+      grant.name,
+    ]);
+    return { instance, askKey, toAsk };
   }
 
   #queueOf(name: AppName): TurnQueue {
@@ -154,7 +172,7 @@ export class TurnsService implements OnModuleInit {
     return async () => {
       const ageMs = performance.now() - (latest?.at ?? -Infinity);
       if (!latest || ageMs >= maxSurveyAgeMs) return (refreshing ??= refresh());
-      // If this fails, a later step waits for a survey, and reports the error.
+      // This refresh runs in the background. If it fails, a later step waits for a survey, and reports the error.
       if (ageMs >= surveyIntervalMs) (refreshing ??= refresh()).catch(() => undefined);
       return latest.survey;
     };

@@ -2,6 +2,9 @@
 // values then get a trial: the other instances wait while the first one handles requests with them. Change health
 // judges those requests, and describes them as `AppWork`.
 //
+// An ask is an instance's request for a turn. Trouble is failing work that change health sees now. An outage is the
+// round's record of trouble that has stopped the restarts, and it remains when change health stops watching the app.
+// A staged fix is a rollout's candidate that replaces a failing published value.
 // turn.rules.ts defines turns, rounds and candidates. Times are in milliseconds since the epoch.
 import {
   type AppTurns,
@@ -45,7 +48,9 @@ export interface GateAsk {
   readonly followsTrouble: boolean;
   /** Whether every change is an undo, a restore or the return from a withdrawn candidate. */
   readonly isUndo: boolean;
-  /** Whether every change is one of the last two, which return to values that are known to have worked. */
+  /**
+   * Whether every change is a restore or the return from a withdrawn candidate. Those values are known to have worked.
+   */
   readonly isKnownGood: boolean;
 }
 
@@ -58,7 +63,7 @@ const maxTrialWithNewLeaderMs = 90_000;
 
 /** Returns whether these changes must wait, because the first instance with new values has yet to show that they work. */
 export const isOnTrial = (round: Round, changes: readonly Change[], work: AppWork, now: number): boolean =>
-  [round.trial, findUnplannedTrial(round, changes)].some((trial) => trial && isRunning(trial, work, now));
+  [round.trial, findUnplannedTrial(round, changes)].some((trial) => trial && isTrialRunning(trial, work, now));
 
 /** An instance restarts with the latest values, so it can be the first with a change that came after its turn began. */
 function findUnplannedTrial(round: Round, changes: readonly Change[]): Trial | undefined {
@@ -70,13 +75,18 @@ function findUnplannedTrial(round: Round, changes: readonly Change[]): Trial | u
   return { ...lastStart, index: Math.max(...unplanned.map(({ index }) => index)) };
 }
 
-function isRunning(trial: Trial, { provenIndex = 0, failingInstances, trouble, term }: AppWork, now: number): boolean {
+function isTrialRunning(
+  trial: Trial,
+  { provenIndex = 0, failingInstances, trouble, term }: AppWork,
+  now: number,
+): boolean {
   const elapsedMs = now - trial.at;
   const maxMs = trial.term !== undefined && trial.term !== term ? maxTrialWithNewLeaderMs : maxTrialMs;
-  // A rollout has no verdict for one instance, but halts within this time if its requests fail.
+  // A trial without an index is that of a candidate. Its rollout halts within this time if the instance's requests
+  // fail.
   if (trial.index === undefined) return elapsedMs < maxMs;
-  const awaitsEvidence = !trouble && failingInstances?.includes(trial.instance);
-  return provenIndex < trial.index && elapsedMs < (awaitsEvidence ? maxFailingTrialMs : maxMs);
+  const failsButIsNotSuspected = !trouble && failingInstances?.includes(trial.instance);
+  return provenIndex < trial.index && elapsedMs < (failsButIsNotSuspected ? maxFailingTrialMs : maxMs);
 }
 
 /** Returns the instances that are the first to restart with new values, and whose work a trial therefore needs. */
@@ -93,7 +103,7 @@ export function findFirstInstances({ turns, round }: AppTurns): readonly string[
  */
 export function isAfterCause({ turns, round }: AppTurns, { since }: Trouble, index: number, madeAt: number): boolean {
   if (madeAt > since) return true;
-  // A turn from before the onset may take the change along.
+  // The holder of a turn from before the onset may have started with the change, because it takes the latest values.
   if (turns.some(({ grantedAt }) => grantedAt <= since)) return false;
   const { trial, lastStart } = round;
   const isHeldBack = lastStart !== undefined && lastStart.at > since - maxTrialMs && index > (lastStart.index ?? 0);
@@ -122,41 +132,47 @@ function isJudgedByRollout({ changes }: GateAsk, { provenIndex = 0 }: AppWork): 
 }
 
 /** Returns whether a running rollout has replaced this published value in some instance. */
-const isHidden = ({ proven }: Round, change: Change): boolean =>
+const isHiddenByCandidate = ({ proven }: Round, change: Change): boolean =>
   isPublished(change) && proven.some((other) => other.key === change.key && !isPublished(other));
 
-/** Returns the status of an ask that must not get a turn now. */
+/**
+ * Returns the status of an ask that must not get a turn now, or undefined if the app's work permits the turn. `waiting`
+ * is a pause, and `stopped` means that an outage blocks the restart. The first rule that applies decides.
+ */
 export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number): 'waiting' | 'stopped' | undefined {
   const { round } = app;
   const { trouble } = work;
   // Even an undo is only a possible fix, because the undo of a harmless edit returns to the failing value.
   const mayBeFix = ask.followsTrouble || ask.isUndo || ask.hasForeignChanges;
   if (mayBeFix && isFailing(work, ask.instance)) return undefined;
-  const hasFailed = ask.changes.some((change) => round.outage?.changes.some((it) => isSameChange(it, change)));
+  const asksForFailedValue = ask.changes.some((change) => round.outage?.changes.some((it) => isSameChange(it, change)));
   // The value that a withdrawn candidate had replaced can be the one that fails.
-  if (ask.isKnownGood) return hasFailed ? 'stopped' : undefined;
+  if (ask.isKnownGood) return asksForFailedValue ? 'stopped' : undefined;
   const awaitsTrial = isOnTrial(round, ask.changes, work, now);
   const trialHold = !ask.isUndo && awaitsTrial ? 'waiting' : undefined;
   if (isJudgedByRollout(ask, work)) return trialHold;
-  // Change health stops watching an app that does not recover, which is no reason to continue.
-  if (!trouble) return hasFailed ? 'stopped' : trialHold;
+  // A recorded outage counts even without trouble, because change health stops watching an app that does not recover.
+  if (!trouble) return asksForFailedValue ? 'stopped' : trialHold;
 
+  // From here on, the app's work is failing, or has not recovered yet.
   const troubleHold = trouble.state === 'worse' ? 'stopped' : 'waiting';
   // The recovery that a staged fix brings must not let the value that it replaces continue.
-  if (ask.changes.some((change) => isHidden(round, change))) return troubleHold;
+  if (ask.changes.some((change) => isHiddenByCandidate(round, change))) return troubleHold;
   const troubled = findTroubledInstances(work);
+  // An instance has started healthy with the values, and their trial is over.
   const wasTried = !awaitsTrial && hasStartedWith(round, ask.changes);
   const failsWhereTried = troubled.some((instance) => instance === round.trial?.instance);
   if (!mayBeFix) {
     if (!isFailing(work, ask.instance)) return troubleHold;
-    // This instance fails without the values, so they may still be its fix. The first instance with them shows that.
+    // This instance fails without the values, so they may still fix it, unless the instance that tried them fails too.
     if (wasTried) return failsWhereTried ? troubleHold : undefined;
     return awaitsTrial || app.turns.length > 0 ? 'waiting' : troubleHold;
   }
   // The failing instances try a fix first. If there are none, another instance must, or the fix would never be tried.
   if (troubled.length === 0 || troubled.includes(ask.instance)) return trialHold;
   // If the fix works where it was tried, other failures, such as the cold starts of new instances, only pause it.
-  return app.turns.length === 0 && wasTried && failsWhereTried ? troubleHold : 'waiting';
+  const hasFixFailed = app.turns.length === 0 && wasTried && failsWhereTried;
+  return hasFixFailed ? troubleHold : 'waiting';
 }
 
 /** Records that an outage has stopped the restarts for these changes. Returns the same object if that is known. */
@@ -166,6 +182,7 @@ export function recordOutage(app: AppTurns, ask: GateAsk, work: AppWork, now: nu
     (change) => isPublished(change) && !known?.changes.some((other) => isSameChange(other, change)),
   );
   const changes = [...(known?.changes ?? []), ...added];
+  // An outage is outdated once another restart has finished. It is then recorded and announced again.
   const isCurrent = known !== undefined && known.at >= (app.round.lastFinishedAt ?? 0);
   if (changes.length === 0 || (isCurrent && added.length === 0)) return app;
   const instance = findTroubledInstances(work)[0] ?? known?.instance ?? app.round.lastStart?.instance ?? ask.instance;
@@ -181,7 +198,7 @@ export function recordOutage(app: AppTurns, ask: GateAsk, work: AppWork, now: nu
 export function withoutEndedOutage(app: AppTurns, { trouble, recoveredAt = 0 }: AppWork): AppTurns {
   const { outage, proven } = app.round;
   if (!outage || trouble || recoveredAt < outage.onsetAt) return app;
-  if (outage.changes.some((change) => isHidden(app.round, change))) return app;
+  if (outage.changes.some((change) => isHiddenByCandidate(app.round, change))) return app;
   const stillProven = proven.filter((change) => !outage.changes.some((other) => isSameChange(other, change)));
   return { ...app, round: { ...app.round, outage: undefined, proven: stillProven } };
 }

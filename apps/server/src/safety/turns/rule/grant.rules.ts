@@ -4,6 +4,7 @@
 //
 // Here, a holder is the instance that has a turn, and a client is one of its processes. A turn is stopped if its
 // restart has failed. A round is the restarts for one change. turn.rules.ts defines these terms and the types.
+// `decide`, at the end of this file, is the entry point.
 import { findUnavailable, namesOf, type Survey, type Unavailable } from './availability.rules';
 import {
   type AppWork,
@@ -89,7 +90,10 @@ export interface ChangeOrigin {
   readonly kind: 'edit' | 'undo' | 'known-good';
 }
 
-/** A change from before an outage may be its cause, and must not spread faster because of it. */
+/**
+ * Determines whether an ask's changes may end the app's trouble, which makes their restarts more urgent. A change from
+ * before the trouble may be its cause, and must not spread faster because of it.
+ */
 export function classifyChanges(
   { changes, hasForeignChanges }: AskedChanges,
   originOf: (change: Change) => ChangeOrigin,
@@ -101,13 +105,13 @@ export function classifyChanges(
     return { kind, followsTrouble: trouble !== undefined && isAfterCause(app, trouble, change.index, madeAt) };
   });
   const areAllKnown = !hasForeignChanges && origins.length > 0;
-  const hasVerdict = trouble?.state !== 'suspected';
+  const isBeyondSuspicion = trouble?.state !== 'suspected';
   return {
     followsTrouble: origins.some(({ followsTrouble }) => followsTrouble),
     isUndo: areAllKnown && origins.every(({ kind }) => kind !== 'edit'),
     isKnownGood: areAllKnown && origins.every(({ kind }) => kind === 'known-good'),
     isRecovery:
-      areAllKnown && origins.every((origin) => origin.kind !== 'edit' || (hasVerdict && origin.followsTrouble)),
+      areAllKnown && origins.every((origin) => origin.kind !== 'edit' || (isBeyondSuspicion && origin.followsTrouble)),
   };
 }
 
@@ -121,6 +125,7 @@ export function toInstanceCount(maxUnavailable: string, instanceCount: number): 
   return Math.max(1, maxUnavailable.endsWith('%') ? Math.floor((instanceCount * number) / 100) : number);
 }
 
+/** Returns how many instances may be unavailable. A recovery that has worked in one instance may take at least half. */
 function limitOf(app: AppTurns, ask: Ask, { connected }: Survey): number {
   // A holder that has disconnected does not count, because its replacement may be connected under a new name.
   const instanceCount = namesOf(connected).length;
@@ -129,8 +134,8 @@ function limitOf(app: AppTurns, ask: Ask, { connected }: Survey): number {
 }
 
 function fitsLimit(app: AppTurns, ask: Ask, unavailable: readonly Unavailable[], survey: Survey): boolean {
-  // An instance that is down starts with the latest values, so unproven ones wait until no turn is left. A holder that was
-  // sick already may never show whether they work, so a ready instance does not wait for it.
+  // A holder starts with the latest values, so an ask for unproven values waits until no turn is left. But a holder
+  // that was unready before its turn may never show whether the values work, so a ready instance does not wait for it.
   const awaitedTurns = app.turns.filter(({ wasUnready }) => ask.isUnready || !wasUnready);
   if (awaitedTurns.length > 0 && !isProven(app, ask)) return false;
   return ask.isUnready || unavailable.length < limitOf(app, ask, survey);
@@ -138,19 +143,22 @@ function fitsLimit(app: AppTurns, ask: Ask, unavailable: readonly Unavailable[],
 
 /** Returns whether the ask may end a failure: it is for the fix of an outage, or for a candidate that replaces a stop's value. */
 function isFix({ turns, round }: AppTurns, ask: Ask, work: AppWork): boolean {
-  const failed = turns.filter(({ stop }) => stop).flatMap(latestChangesOf);
-  const suspects = failed.filter((change) => !hasStartedWith(round, [change]));
+  const failedChanges = turns.filter(({ stop }) => stop).flatMap(latestChangesOf);
+  const suspects = failedChanges.filter((change) => !hasStartedWith(round, [change]));
   const isAskedFor = (change: Change): boolean => ask.changes.some((other) => isSameChange(change, other));
   const repeatsFailure = suspects.length > 0 && suspects.every(isAskedFor);
   if (repeatsFailure) return false;
   if (ask.isRecovery && work.trouble) return true;
   const newCandidates = ask.changes.filter(
-    (change) => !isPublished(change) && !failed.some((it) => isSameChange(it, change)),
+    (change) => !isPublished(change) && !failedChanges.some((it) => isSameChange(it, change)),
   );
-  return newCandidates.some(({ key }) => failed.some((change) => change.key === key));
+  return newCandidates.some(({ key }) => failedChanges.some((change) => change.key === key));
 }
 
-/** A fix gets one turn beyond the limit, or despite a stop, so that a single failed instance cannot block it. */
+/**
+ * A fix gets one turn beyond the limit, or despite a stop, so that a single failed instance cannot block it. That needs
+ * a third instance, which keeps serving.
+ */
 function hasSpareTurn(ask: Ask, unavailable: readonly Unavailable[], { connected }: Survey): boolean {
   const [failed] = unavailable;
   if (!failed || unavailable.length > 1 || failed.reason === 'restarting') return false;
@@ -158,8 +166,9 @@ function hasSpareTurn(ask: Ask, unavailable: readonly Unavailable[], { connected
 }
 
 /**
- * A recovery skips the drain, unless it is a new value for an instance that may be serving well. So does an app's only
- * instance, because no other could take its requests.
+ * Returns whether the instance must stop taking traffic for a while before it restarts. An undo skips that drain, and
+ * so does a recovery in a failing instance. An app's only instance skips it too, because no other could take its
+ * requests.
  */
 export function needsDrain(ask: Ask, { survey, work }: Conditions): boolean {
   const isOnlyInstance =
@@ -169,8 +178,8 @@ export function needsDrain(ask: Ask, { survey, work }: Conditions): boolean {
 }
 
 /**
- * Returns whether the asking process has started since the holder got its turn. One that is healthy has reported that
- * (`returnedClient`). One that is not ready has only its name to show for it.
+ * Returns whether the asking process has started since the holder got its turn. A healthy process has reported its
+ * start (`returnedClient`). An unready one has not, so it is recognized by the holder's instance name.
  */
 const isSuccessor = (turn: Turn, ask: Ask): boolean =>
   turn.returnedClient === ask.client || (turn.exits === true && turn.instance === ask.instance && ask.isUnready);
@@ -194,13 +203,16 @@ function stopAsLoop(app: AppTurns, turn: Turn, now: number): AppTurns {
   return replaceTurn(app, turn, { ...turn, stop: { kind: 'loop', at: now } });
 }
 
-/** The turns of the previous round count if their holders have picked up these changes too. */
+/**
+ * Opens a round. The previous round's turns count as finished in it if their holders started with these changes too.
+ */
 function openRound(previous: Round, changes: readonly Change[]): Round {
   const newestIndex = Math.max(...changes.map(({ index }) => index));
   // A log index does not show whether a holder had a candidate, or has dropped one.
-  const isReturn = previous.changes.some(({ index }) => index > newestIndex);
+  const returnsToOlderValues = previous.changes.some(({ index }) => index > newestIndex);
   const isCandidate = changes.some((change) => change.index === newestIndex && !isPublished(change));
-  const earlier = changes.length === 0 || isReturn || isCandidate ? [] : (previous.finishedIndexes ?? []);
+  const canCompareIndexes = changes.length > 0 && !returnsToOlderValues && !isCandidate;
+  const earlier = canCompareIndexes ? (previous.finishedIndexes ?? []) : [];
   const finishedIndexes = earlier.filter((index) => index >= newestIndex);
   return { ...previous, changes, finishedCount: finishedIndexes.length, finishedIndexes };
 }
@@ -252,7 +264,10 @@ function grant(app: AppTurns, ask: Ask, origin: TurnOrigin, { work, now }: Condi
   return { turns: [...app.turns, turn], round: { ...round, block: undefined } };
 }
 
-/** The holder of a stop can be serving again, as with a staged fix. Its next restart must then fit the limit too. */
+/**
+ * Decides for a holder that asks again, which normally continues immediately. But the holder of a stopped turn can be
+ * serving again, as with a rollout's candidate. Its next restart must then fit the limit too.
+ */
 function continueTurn(app: AppTurns, turn: Turn, ask: Ask, { survey, now }: Conditions): Decision {
   const isServing = hasReportedFailure(turn) && turn.returnedClient === ask.client && !ask.isUnready;
   if (!isServing) return { status: 'granted', app };

@@ -1,6 +1,7 @@
 // Decides what happens to a restart turn whose holder reports no result, such as after a crash. Here, a holder is the
 // instance that has the turn. A turn either ends, so that the next instance can restart, or stops, which blocks the
 // others. It also ends the stops that have become pointless. turn.rules.ts defines the fields of a turn.
+// A staged fix is a rollout's candidate that replaces a published value with which a restart has failed.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { groupBy } from '../../../common/group-by';
 import type { ListedInstance } from '../../instances/connections.rules';
@@ -27,7 +28,12 @@ import {
  */
 type HolderState = 'absent' | 'restarting' | 'settled' | 'back';
 
-/** A stop is `pointless` if its values have been replaced or its holder is gone, and it holds back no ready instance. */
+/**
+ * The state of a stopped turn:
+ * - back: as above, unless the holder has reported a failure with values that are still current.
+ * - pointless: its values have been replaced or its holder is gone, and it holds back no ready instance.
+ * - needed: it must keep blocking the other instances.
+ */
 type StopState = 'needed' | 'pointless' | 'back';
 
 /** How long a holder may be absent or settled. A client needs 15 s to leave a dead node, and a few more to report. */
@@ -63,20 +69,20 @@ const hasAppliedAllValues = ({ appliedIndex, unreadKeys, problem }: ListedInstan
 
 function stateOfStop(turn: Turn, round: Round, { connected, isComplete }: Survey, current: CurrentValues): StopState {
   const isReplaced = (change: Change): boolean => !current.isCurrent(change);
-  const own = connected.filter(({ instance }) => instance === turn.instance);
+  const holderProcesses = connected.filter(({ instance }) => instance === turn.instance);
   // A holder that runs with a staged fix does not start again when that fix is published, and so reports no result.
   const hasFailingValues = hasReportedFailure(turn) && !latestChangesOf(turn).some(isReplaced);
-  if (!hasFailingValues && isBack(turn, round, own)) return 'back';
+  if (!hasFailingValues && isBack(turn, round, holderProcesses)) return 'back';
 
   // The instances with a staged fix do not wait, but a halt would return them to the value that failed.
   const hasStagedFix = round.proven.some(
     (change) => !isPublished(change) && turn.changes.some(({ key }) => key === change.key),
   );
-  const holdsBack = connected.some(
+  const holdsBackReadyInstance = connected.some(
     ({ instance, unreadKeys, unready }) => unreadKeys && !unready && instance !== turn.instance,
   );
-  if (hasStagedFix || holdsBack || !isComplete) return 'needed';
-  return turn.changes.some(isReplaced) || own.length === 0 ? 'pointless' : 'needed';
+  if (hasStagedFix || holdsBackReadyInstance || !isComplete) return 'needed';
+  return turn.changes.some(isReplaced) || holderProcesses.length === 0 ? 'pointless' : 'needed';
 }
 
 /**
@@ -113,12 +119,14 @@ export class HolderWatch {
 }
 
 /**
- * A holder starts with the latest values, so its first failure can be due to another config, which changed after its
- * ask. The instances that wait show which of those configs the app reads.
+ * Adds further possible causes to a stopped turn's changes. A holder starts with the latest values, so its first
+ * failure can be due to another config, which changed after it asked for the turn. The `unreadKeys` of the waiting
+ * instances show which of those configs the app reads.
  */
 function addTriedChanges(app: AppTurns, turn: Turn, { connected }: Survey, current: CurrentValues): AppTurns {
   const { stop } = turn;
   const failure = stop?.lastFailure;
+  // Once the holder has failed again, `lastFailure` no longer describes the first failure.
   if (!failure || failure.at !== stop.at) return app;
   const askedIndex = Math.max(...turn.changes.map(({ index }) => index));
   const tried = [...new Set(connected.flatMap(({ unreadKeys = [] }) => unreadKeys))]
@@ -149,6 +157,7 @@ function stepTurn(
       return stepAbsent(app, turn, durationMs, now);
     case 'restarting':
       if (now - turn.grantedAt >= maxTurnMs) return recordGone(app, turn, now, now);
+      // `durationMs` is zero in the first pass that sees this state.
       return turn.leftAt !== undefined && durationMs > 0 ? recordReturn(app, turn) : app;
   }
 }

@@ -1,7 +1,7 @@
 // Describes for users how far the restarts of an app have come, or why they have stopped. An instance waits for a turn
 // if it has `unreadKeys`: changed configs that it reads only at startup. A turn stops if its restart fails, and then
 // blocks the others, as an outage does. The round counts the finished turns for the latest change. turn.rules.ts
-// defines these terms.
+// defines these terms. A blocker is an instance that is unavailable for another reason than a restart under way.
 import { formatCount } from '@config-guardian/values';
 import { listNames } from '../../../common/problems/list-names';
 import type { AppRestartsDto, RestartBlockerDto } from '../../instances/app-restarts.dto';
@@ -47,7 +47,7 @@ function countFinished({ finishedCount, finishedIndexes = [] }: Round, published
   return upToDate.length < finishedIndexes.length ? upToDate.length : finishedCount;
 }
 
-/** Lists the instances that have failed or left. Those that are only not ready matter once they block a restart. */
+/** Lists the instances that have failed or left. An unready instance is listed only once a restart is blocked. */
 function findBlockers(app: AppTurns, connected: readonly ListedInstance[], now: number): readonly RestartBlockerDto[] {
   const ready = namesOf(connected.filter(({ unready }) => !unready));
   const turns = app.turns.filter((turn) => !hasReturned(turn, app.round) || !ready.includes(turn.instance));
@@ -57,8 +57,8 @@ function findBlockers(app: AppTurns, connected: readonly ListedInstance[], now: 
 }
 
 /**
- * Returns the stop that users must act on. A holder whose start has failed tries newer values by itself, so its stop may
- * be about to end, unless it has been away for too long.
+ * Returns the turn's stop if users must act on it. If there are newer values than those that failed, the holder tries
+ * them by itself, so this returns undefined. A holder that has been absent for too long to do so is reported as `gone`.
  */
 function findOpenStop(
   turn: Turn,
@@ -70,12 +70,13 @@ function findOpenStop(
   if (!stop || !hasReportedFailure(turn)) return stop;
   const { index: failedIndex = Infinity, at: failedAt = stop.at } = stop.lastFailure ?? {};
   const isReplaced = latestChangesOf(turn).some((change) => !current.isCurrent(change));
-  if (!isReplaced && published.every(({ index }) => index <= failedIndex)) return stop;
+  const hasFailedWithLatestValues = !isReplaced && published.every(({ index }) => index <= failedIndex);
+  if (hasFailedWithLatestValues) return stop;
   const mayReturn = now - failedAt < maxAbsenceMs || namesOf(connected).includes(turn.instance);
   return mayReturn ? undefined : { kind: 'gone', at: stop.at };
 }
 
-/** A candidate has no log index of a published version to list. */
+/** Returns the log indexes of the published changes, the newest first. A rollout's candidate has none. */
 const toIndexes = (changes: readonly Change[]): readonly number[] =>
   [...new Set(changes.filter(isPublished).map(({ index }) => index))].sort((a, b) => b - a);
 
@@ -95,27 +96,29 @@ export function describeRestarts(
   const waiting = connected.filter(({ instance, unreadKeys }) => unreadKeys?.length && !inTurn.includes(instance));
   const waitingCount = namesOf(waiting).length;
   const blockers = findBlockers(appTurns, connected, now);
-  const isIdle = inTurn.length + waitingCount === 0;
-  if (isIdle && blockers.every(({ reason }) => reason !== 'failed')) return undefined;
+  const hasNoRestartsLeft = inTurn.length + waitingCount === 0;
+  if (hasNoRestartsLeft && blockers.every(({ reason }) => reason !== 'failed')) return undefined;
 
   const waitingKeys = [...new Set(waiting.flatMap(({ unreadKeys = [] }) => unreadKeys))];
   const turnChanges = turns.flatMap((turn) => turn.changes);
-  const keysOf = (changes: readonly Change[]): string[] => [
+  const withWaitingKeys = (changes: readonly Change[]): string[] => [
     ...new Set([...changes.map(({ key }) => key), ...waitingKeys]),
   ];
-  const published = keysOf(turnChanges).flatMap((key) => current.changeOf(key, []) ?? []);
+  // The latest published value of each config for which an instance restarts or waits.
+  const published = withWaitingKeys(turnChanges).flatMap((key) => current.changeOf(key, []) ?? []);
   // An instance keeps its `unreadKeys` briefly after its turn. The cap keeps it from counting as both waiting and done.
   const withoutTurnCount = namesOf(connected.filter(({ instance }) => !inTurn.includes(instance))).length;
   const doneCount = Math.min(countFinished(round, published), withoutTurnCount - waitingCount);
   const counts = { doneCount, waitingCount, totalCount: doneCount + inTurn.length + waitingCount };
   const stoppedTurns = turns.filter(({ stop }) => stop !== undefined);
   const outage = findStoppingOutage(appTurns, waitingKeys);
+  // After a stop, users see the changes that have caused it, and separately those that were published since.
   const changes = (stoppedTurns[0] ?? outage)?.changes ?? turnChanges;
   const indexes = toIndexes(changes);
   const laterChanges = stoppedTurns.length > 0 ? toIndexes(published).filter((index) => index > (indexes[0] ?? 0)) : [];
   const progress = {
     app,
-    keys: keysOf(isIdle ? round.changes : changes).sort(),
+    keys: withWaitingKeys(hasNoRestartsLeft ? round.changes : changes).sort(),
     changes: indexes,
     ...(laterChanges.length > 0 && { laterChanges }),
     ...counts,
@@ -130,10 +133,10 @@ export function describeRestarts(
 
   const restarting = inTurn.filter((name) => blockers.every(({ instance }) => instance !== name));
   const status = { state: 'restarting', instances: restarting.slice(0, maxListedInstances) } as const;
-  if (isIdle) return { ...progress, ...status, text: `Waiting for ${describeBlockers(blockers)}` };
+  if (hasNoRestartsLeft) return { ...progress, ...status, text: `Waiting for ${describeBlockers(blockers)}` };
   const pause = restarting.length === 0 ? describePause(round, published, work, now) : '';
-  const hold = blockers.length > 0 ? `, waiting for ${describeBlockers(blockers)}` : pause;
-  return { ...progress, ...status, text: `Restarting: ${doneCount} of ${counts.totalCount} done${hold}` };
+  const ending = blockers.length > 0 ? `, waiting for ${describeBlockers(blockers)}` : pause;
+  return { ...progress, ...status, text: `Restarting: ${doneCount} of ${counts.totalCount} done${ending}` };
 }
 
 /** Returns whether instances wait, and only for unavailable ones. */
@@ -155,7 +158,7 @@ function describePause(round: Round, published: readonly Change[], work: AppWork
 
 function describeFailedTurn({ instance, wasUnready }: Turn, stop: Stop, counts: Counts): Status {
   const { kind, exitCode, at } = stop;
-  // An exit is new, and so may be due to the values.
+  // Earlier unreadiness explains only a stop that it could have caused. An exit, for example, may be due to the values.
   const wasSick = wasUnready && (kind === 'unhealthy' || kind === 'gone');
   const cause = `${instance} ${describeCause(stop)}${wasSick ? ', and was not ready before its turn either' : ''}`;
   return {

@@ -97,8 +97,9 @@ const hasValuesOf = (start: Start, turn: Turn, current: CurrentValues): boolean 
   );
 
 /**
- * A candidate may hide a value that the holder restarts for, so that it has nothing left to restart for. A stop must
- * outlast such a start, because the value that failed is still published.
+ * Returns whether the start has done what the turn was for. A config that the service loaded as a rollout's candidate
+ * counts as done, because the candidate hides the turn's value. That does not apply after a reported failure: the stop
+ * must outlast such a start, because the value that failed is still published.
  */
 function completesTurn(start: Start, turn: Turn, current: CurrentValues): boolean {
   const hasCandidateFor = (change: Change): boolean => findLoaded(start, change, current)?.rollout !== undefined;
@@ -172,7 +173,7 @@ function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now:
 function finish(app: AppTurns, turn: Turn, healthy: Start, current: CurrentValues, now: number): AppTurns {
   const { values, instance, client } = healthy;
   const { finishedCount, finishedIndexes = [], proven, finishers, trial, recentFinishes } = app.round;
-  // The service may have started with a fix of the turn's values. It then proves that fix, and not those.
+  // The service may have started with newer values than the turn's, such as a fix. Only those are then proven.
   const tried = latestChangesOf(turn)
     .map((change) => findLoaded(healthy, change, current) ?? change)
     .filter((change) => includesChange(values, change));
@@ -180,6 +181,7 @@ function finish(app: AppTurns, turn: Turn, healthy: Start, current: CurrentValue
   const start = { instance, at: now, grantedAt: turn.grantedAt, term: turn.term };
   const round = {
     ...app.round,
+    // The first healthy start with new values begins their trial.
     trial: hasStartedWith(app.round, tried) ? trial : { ...start, index: findTrialIndex(tried) },
     lastStart: { ...start, index: values.index },
     finishedCount: finishedCount + 1,
@@ -215,6 +217,7 @@ function recordStartWithoutTurn(app: AppTurns, start: Start, current: CurrentVal
 const findTestedTurns = ({ turns }: AppTurns, start: Start, current: CurrentValues): readonly Turn[] =>
   turns.filter((turn) => hasStartedSinceGrant(start, turn) && hasValuesOf(start, turn, current));
 
+/** Ends the stopped turns whose values this healthy start has tried. */
 function endStops(app: AppTurns, start: Start, current: CurrentValues, now: number): AppTurns {
   let next = app;
   for (const turn of findTestedTurns(app, start, current)) {
@@ -251,6 +254,7 @@ function recordFailed(
     const { instance, client } = start;
     return replaceTurn(app, turn, { ...turn, instance, client, changes, returnedClient: undefined, stop });
   }
+  // The turn has already stopped with a reported failure, so only a failure with newer values is recorded.
   const isRepeated =
     haveSameChanges(changes, latestChangesOf(turn)) && lastFailure.index <= (turn.stop.lastFailure?.index ?? -1);
   // The turn keeps its first changes, because a later edit may only have carried their fault along.
