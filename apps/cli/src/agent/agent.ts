@@ -2,9 +2,14 @@
 // applied-reports.ts decides when the cluster learns that the values are applied.
 //
 // - A candidate is a value that a rollout is trying. Rejecting it halts the rollout.
-// - A marked file may hold a candidate, so the agent must restore it before it exits.
+// - A marked file may hold a candidate (see outputs/marker.ts), so the agent must restore it before it exits.
+// - A reload is one run of the actions `--signal`, `--reload` and `--restart`. A load is a reload or a start.
+// - The service is held down after a failed start, until the agent starts it again.
 // - A turn is the cluster's permission to restart. A change is untried while it waits for one.
 // - Positions are the log indexes, one for each watched project, that the values are complete up to.
+//
+// A change passes through `#onChange`, which wakes `#syncLoop`. That loop calls `#write`, which updates the files and
+// schedules a reload. `ReloadScheduler` runs the reload in its own loop, and then calls `#onReloaded`.
 import { setTimeout as wait } from 'node:timers/promises';
 import { Backoff } from '@config-guardian/values';
 import { type Signal, withSignalHandler, isStopSignal } from '../terminal/signals';
@@ -31,7 +36,7 @@ import { ServedValues } from './served-values';
 import { Service, type ServiceListener, type ServiceVariables } from './service';
 import { isGood, isPortClosed, type Probe } from './service-probe';
 import { buildServiceVariables } from './service-variables';
-import type { AgentSettings } from './settings/agent-settings';
+import type { AgentSettings, TurnSettings } from './settings/agent-settings';
 import { StartRetries } from './start-retries';
 import { selectDelivered } from './turns/delivered-configs';
 import { openReadyPort } from './turns/ready-port';
@@ -88,17 +93,25 @@ class Agent {
   #consulPort: ConsulPort | undefined;
   /** The configs that have changed since the last complete write. Only their candidates can cause a write to fail. */
   #unwrittenKeys = new Set<string>();
-  /** Whether files that may have held a candidate have changed since the last reload. */
+  /**
+   * Whether the service may still run with a candidate that its files or the ports no longer have. If so, the agent
+   * reloads the service once more before it exits.
+   */
   #mayRunStaleCandidate = false;
   #hasFailedValidation = false;
   /** Whether a config has changed since the last write began. */
   #hasUpdates = false;
+  /** Whether a Spring client has read from `--listen`. */
   #hasSpringClient = false;
   /** When the service was last started or reloaded. */
   #loadedAt = -Infinity;
 
+  /**
+   * Several parts get callbacks that use parts created after them, such as `#turns`, `#loads` and `#reloads`. None of
+   * these callbacks is called before `run`.
+   */
   constructor(private readonly settings: AgentSettings) {
-    const { service, restart, stopTimeoutMs, spreadMs, health, metrics, turns } = settings;
+    const { service, restart, stopTimeoutMs, health, metrics, turns } = settings;
     const log = new AgentLog(settings.log);
     this.#log = log;
     const findUnreadKeys = (): readonly string[] => this.#unreadCandidates?.keys ?? this.#turns?.unreadKeys ?? [];
@@ -139,24 +152,10 @@ class Agent {
     this.#loads = this.#createLoads(hadFiles);
     if (service || actions.length > 0) this.#projects.reportService((project) => this.#loads.describe(project));
     if (turns) {
-      const isServiceUp = (): boolean => this.#isServiceUp;
-      const parts = {
-        projects: this.#projects,
-        health: this.#health,
-        service: this.#service,
-        log,
-        reports: this.#reports,
-        hadFiles,
-        isServiceUp,
-      };
-      this.#turns = new ServiceTurns(settings, turns, this.#loads.running, parts);
+      this.#turns = this.#createTurns(turns, hadFiles);
       this.#projects.failures.trackTurns(this.#loads.running);
     }
-    const onDone = (sequence: number): Promise<void> =>
-      this.#mutex.runExclusive(async () => this.#onReloaded(sequence));
-    const gate = this.#turns;
-    const observers = gate ? [this.#loads, gate] : [this.#loads];
-    this.#reloads = new ReloadScheduler(actions, { log, spreadMs, random: Math.random, gate, observers, onDone });
+    this.#reloads = this.#createReloadScheduler();
   }
 
   async run(): Promise<number> {
@@ -181,7 +180,8 @@ class Agent {
           readyPort = await this.#openReadyPort();
           this.#consulPort = consul && (await openConsulPort(consul, this.#served, this.#log));
           if (this.#consulPort) this.#log.info(`Serving Consul KV on ${this.#consulPort.address}.`);
-          if (await this.#projects.connect(signal, this.#metrics ?? this.#counter?.counts)) await this.#watch(signal);
+          const isConnected = await this.#projects.connect(signal, this.#metrics ?? this.#counter?.counts);
+          if (isConnected) await this.#watch(signal);
           return this.#service?.isStarted ? await this.#service.ended : 0;
         } finally {
           this.#shutdown.abort();
@@ -218,17 +218,21 @@ class Agent {
     this.#wakeup.notify();
   }
 
+  /** Runs the agent's loops until `signal` is aborted, and then cleans up. */
   async #watch(signal: AbortSignal): Promise<void> {
     this.#consulPort?.notifyChange();
     this.#unwrittenKeys = new Set(this.#projects.keys());
-    // Nothing records which values a service read from the ports of the previous agent.
-    if (this.#files.hasPendingReload || (this.#reloadsAfterEveryChange && !this.#service)) this.#reloads.schedule();
+    // Nothing records which values an external service read from the ports of the previous agent.
+    const mayHaveOldPortValues = this.#reloadsAfterEveryChange && !this.#service;
+    if (this.#files.hasPendingReload || mayHaveOldPortValues) this.#reloads.schedule();
     const checkTimer = setInterval(() => this.#checkFilesAndNodes(), checkIntervalMs);
     void this.#health?.run(signal);
     void this.#metrics?.run(signal);
     const loops = [this.#syncLoop(), this.#reloads.run(signal)];
     if (this.#retries) loops.push(this.#retries.run(signal));
     await Promise.all(loops).finally(() => clearInterval(checkTimer));
+
+    // The agent is stopping. A service that reads from the ports has no marked file that would show its candidates.
     if (this.#reloadsAfterEveryChange)
       this.#mayRunStaleCandidate ||= this.#projects.candidatesInUse.length > 0 || !this.#reloads.isDone();
     await this.#turns?.close();
@@ -236,9 +240,9 @@ class Agent {
     await Promise.all([this.#projects.close(), this.#restoreFiles()]);
   }
 
-  /** Leaves no candidate behind, because nothing would remove it after a halt. */
+  /** Puts the published values back, because nothing would remove a candidate if its rollout halted after the exit. */
   async #restoreFiles(): Promise<void> {
-    // The signal of the running agent has been aborted.
+    // `#shutdown` has already been aborted, so the last validation and reload need a new signal.
     const { signal } = new AbortController();
     if (this.#files.hasMarkedFile) {
       const validate = this.#validate && createValidation(this.settings, signal);
@@ -297,9 +301,11 @@ class Agent {
       await this.#wakeup.wait(retryInMs);
       if (this.#shutdown.signal.aborted) return;
       const { problems, hasMissingConfig, hasKeptNewerFile } = await this.#mutex.runExclusive(() => this.#write());
-      // Each validation puts the files in place for a moment, so it is repeated only while there are none to protect.
+      // A validation puts the invalid files in place for a moment. A failed one is therefore retried only while some
+      // files are missing, and otherwise waits for the next change.
       const lacksValidFiles = this.#hasFailedValidation && !this.#files.allFilesExist;
-      retryInMs = problems.length > 0 || hasKeptNewerFile || lacksValidFiles ? backoff.next() : Infinity;
+      const needsRetry = problems.length > 0 || hasKeptNewerFile || lacksValidFiles;
+      retryInMs = needsRetry ? backoff.next() : Infinity;
       // A stop signal may have arrived during the write.
       if (this.#shutdown.signal.aborted) return;
       this.#retries?.notify();
@@ -313,7 +319,7 @@ class Agent {
     }
   }
 
-  /** A write may be running, whose files the service must not read before they are complete and valid. */
+  /** Retries a failed start. Waits for a running write, because the service must read only complete and valid files. */
   #startAgain(): Promise<void> {
     return this.#mutex.runExclusive(async () => {
       if (!this.#service?.isHeldDown) return;
@@ -332,9 +338,12 @@ class Agent {
     this.#reports.update();
   }
 
+  /** Writes the current values to the files, schedules any reload, and passes the result to the other parts. */
   async #write(): Promise<WriteResult> {
     const remainingMs = this.#loadedAt + readingTimeMs - performance.now();
     if (this.#validate && remainingMs > 0) await wait(remainingMs);
+
+    // A change that arrives during the write sets `#hasUpdates` and `#unwrittenKeys` again, for the next write.
     const { positions } = this.#projects;
     const startedAt = performance.now();
     const wasUpdated = this.#hasUpdates;
@@ -344,22 +353,26 @@ class Agent {
     const wasMarked = this.#files.hasMarkedFile;
     const { rejections } = this.#projects;
     const result = await this.#files.write(this.#projects, this.#validate);
-    this.#mayRunStaleCandidate ||= wasMarked && result.hasChanged;
+
+    const hasReplacedCandidate = wasMarked && result.hasChanged;
+    this.#mayRunStaleCandidate ||= hasReplacedCandidate;
     const { problems } = result;
     const rejectedKeys = [...(result.rejectedKeys ?? []), ...rejections.keys()];
     const isComplete = problems.length === 0 && !result.hasKeptNewerFile;
     if (!isComplete) for (const key of changedKeys) this.#unwrittenKeys.add(key);
     this.#reportWriteFailures(result, rejections);
-    if (this.#served.holdBack(this.#files.lastValidConfigs)) this.#consulPort?.notifyChange();
-    const hasUpdates = wasUpdated && !rejectedKeys.some((key) => changedKeys.has(key));
-    this.#scheduleReloadIfNeeded(result, changedKeys, hasUpdates);
+    const haveServedValuesChanged = this.#served.holdBack(this.#files.lastValidConfigs);
+    if (haveServedValuesChanged) this.#consulPort?.notifyChange();
+    const hasAcceptedUpdates = wasUpdated && !rejectedKeys.some((key) => changedKeys.has(key));
+    this.#scheduleReloadIfNeeded(result, changedKeys, hasAcceptedUpdates);
+
     this.#unreadCandidates?.onWritten();
     const needsReload = !this.#reloads.isDone();
     this.#loads.onWritten({
       configs: selectDelivered(this.#served.inspect(), this.settings, this.#reloadsAfterEveryChange),
       unwrittenKeys: this.#unwrittenKeys,
       hasChangedFiles: result.hasChanged,
-      hasReplacedCandidate: wasMarked && result.hasChanged,
+      hasReplacedCandidate,
       needsReload,
       hasRejectedChange: this.#reports.hasRejection,
     });
@@ -388,17 +401,18 @@ class Agent {
     if (problem !== undefined && !this.#isStopping) this.#projects.rejectCandidates(problem, [...this.#unwrittenKeys]);
   }
 
-  /** `hasUpdates` is true if configs have changed and passed validation, even if no file has changed. */
-  #scheduleReloadIfNeeded(result: WriteResult, changedKeys: ReadonlySet<string>, hasUpdates: boolean): void {
+  /** `hasAcceptedUpdates` is true if configs have changed and none was rejected, even if no file has changed. */
+  #scheduleReloadIfNeeded(result: WriteResult, changedKeys: ReadonlySet<string>, hasAcceptedUpdates: boolean): void {
     const candidates = this.#projects.candidatesInUse;
-    // Changes to other configs must not buy time for a candidate under which the service fails.
+    // A possible fix restarts the health timeout. A change to another config must not do that for a failing candidate.
     const mayBeFix = candidates.length === 0 || candidates.some((key) => changedKeys.has(key));
-    if ((result.hasChanged || hasUpdates) && mayBeFix) this.#health?.expectChange();
+    if ((result.hasChanged || hasAcceptedUpdates) && mayBeFix) this.#health?.expectChange();
     // The service may have read any field from the agent's ports when it started.
-    if (result.hasChanged || (hasUpdates && (this.settings.port ?? this.settings.consul)))
-      this.#service?.markOutdated();
-    const needsReload = this.#reloadsAfterEveryChange || (this.settings.restart && this.#service?.isOutdated());
-    if (result.hasChanged || (hasUpdates && needsReload)) this.#reloads.schedule();
+    const hasPorts = this.settings.port ?? this.settings.consul;
+    if (result.hasChanged || (hasAcceptedUpdates && hasPorts)) this.#service?.markOutdated();
+    const reloadsWithoutFileChange =
+      this.#reloadsAfterEveryChange || (this.settings.restart && this.#service?.isOutdated());
+    if (result.hasChanged || (hasAcceptedUpdates && reloadsWithoutFileChange)) this.#reloads.schedule();
   }
 
   #onReloaded(sequence: number): void {
@@ -407,7 +421,7 @@ class Agent {
     if (sequence === this.#reloads.latestSequence) {
       this.#files.clearPendingReload();
       this.#mayRunStaleCandidate = false;
-      // The restart may have been skipped.
+      // The turn may have ended without a restart, because the values returned to those that the service runs with.
       if (this.#turns && this.#loads.running.outdatedKeys.length === 0) this.#service?.markCurrent();
       this.#loads.onUpToDate();
     }
@@ -463,7 +477,7 @@ class Agent {
     this.#projects.failures.onUnhealthy();
     this.#turns?.onUnhealthy();
     // Before the reload, the service may not have the candidates. A failed reload counts: a candidate that crashes the
-    // service leaves no process to signal.
+    // service leaves no process to signal. With turns, `#triedCandidates` already omits those that are not loaded.
     if (this.#reloads.wasAttempted || this.#turns) this.#projects.rejectCandidates(reason, this.#triedCandidates);
   }
 
@@ -506,6 +520,30 @@ class Agent {
     });
   }
 
+  #createTurns(turns: TurnSettings, hadFiles: boolean): ServiceTurns {
+    return new ServiceTurns(this.settings, turns, this.#loads.running, {
+      projects: this.#projects,
+      health: this.#health,
+      service: this.#service,
+      log: this.#log,
+      reports: this.#reports,
+      hadFiles,
+      isServiceUp: () => this.#isServiceUp,
+    });
+  }
+
+  #createReloadScheduler(): ReloadScheduler {
+    return new ReloadScheduler(this.#actions, {
+      log: this.#log,
+      spreadMs: this.settings.spreadMs,
+      random: Math.random,
+      gate: this.#turns,
+      // `#loads` comes first, because `#turns` reads the running values that `#loads` updates.
+      observers: this.#turns ? [this.#loads, this.#turns] : [this.#loads],
+      onDone: (sequence) => this.#mutex.runExclusive(async () => this.#onReloaded(sequence)),
+    });
+  }
+
   #createActions(): readonly ReloadAction[] {
     const actions = createReloadActions(this.settings, {
       service: this.#service,
@@ -518,6 +556,7 @@ class Agent {
       },
     });
     if (!this.#validate) return actions;
+    // A validation puts unchecked files in place, so the service must not reload during one.
     return actions.map((action) => ({
       run: (...args) =>
         this.#mutex.runExclusive(() => action.run(...args).finally(() => (this.#loadedAt = performance.now()))),

@@ -1,3 +1,13 @@
+// Writes the configs to the agent's outputs, and restores the files if `--validate` rejects them.
+//
+// - An output is one file, or one directory of files. See outputs/output.ts.
+// - A candidate is a value that a rollout is trying.
+// - An output's candidate marker is set while the output may hold a candidate or unvalidated content. Markers are
+//   files, so they outlive the agent. An output is inherited if an earlier agent left that marker set.
+// - A write is on trial until its validation has ended, and can be undone until then.
+//
+// The methods form a chain. `write` supplies values for deleted configs, `#writeValid` holds back rejected changes,
+// `#writeAndRecord` remembers the values that passed, and `#writeAndValidate` makes one attempt with all outputs.
 import type { AgentLog } from './agent-log';
 import { type AgentConfig, type AgentValues, findFinishedAfter } from './agent-values';
 import { EditCheck } from './outputs/edit-check';
@@ -19,7 +29,7 @@ export interface WriteResult {
   /** Whether a file from an earlier run was kept because it may be newer than the values available now. */
   readonly hasKeptNewerFile: boolean;
   readonly validationError?: string;
-  /** If validation failed, the configs whose files are as they were, except for candidates that have ended. */
+  /** If validation failed, the configs whose changes are held back. An ended candidate still leaves their files. */
   readonly rejectedKeys?: readonly string[];
 }
 
@@ -34,14 +44,17 @@ export class FileSync {
   /** Whether an earlier agent left marked files, which it may not have validated. */
   #hasUncheckedFiles: boolean;
   /** The outputs that may still hold the candidate of an earlier agent. That content is never restored. */
-  readonly #inherited: Set<Output>;
-  /** Whether such content was replaced by files that then failed validation, so that the reload is still due. */
+  readonly #inheritedOutputs: Set<Output>;
+  /**
+   * Whether an inherited output has changed since the last write that passed. A failed validation does not undo that
+   * change, so the next successful write must report it, which triggers the reload.
+   */
   #hasDeferredChange = false;
   readonly #optionalKeys: readonly string[];
   readonly #edits: EditCheck;
   readonly #validated = new ValidatedValues();
   /** The published value beneath each candidate that may be in a file. */
-  readonly #published = new Map<string, AgentConfig>();
+  readonly #publishedBeneathCandidates = new Map<string, AgentConfig>();
 
   constructor(
     settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'fileMode'> & Partial<Pick<AgentSettings, 'projects'>>,
@@ -61,8 +74,8 @@ export class FileSync {
       } catch (error) {
         log.warn(`Cannot restore the files from before an interrupted validation: ${(error as Error).message}`);
       }
-    this.#inherited = new Set(this.#outputs.filter(({ candidateMarker }) => candidateMarker.isSet));
-    this.#hasUncheckedFiles = this.#inherited.size > 0;
+    this.#inheritedOutputs = new Set(this.#outputs.filter(({ candidateMarker }) => candidateMarker.isSet));
+    this.#hasUncheckedFiles = this.#inheritedOutputs.size > 0;
   }
 
   /** Whether files from an earlier run can be used while no node is reachable. */
@@ -100,39 +113,43 @@ export class FileSync {
 
   /** Writes all files. If they change and then fail validation, restores those of the rejected changes. */
   async write(values: AgentValues, validate?: Validation): Promise<WriteResult> {
-    // A file outlives its config. If it holds a candidate by then, it must first return to the last published value.
+    // A file stays when its config is deleted. If the file holds a candidate at that time, it must return to the last
+    // published value, so `get` remembers that value and returns it for the deleted config.
     const get = (key: string): AgentConfig | undefined => {
       const config = values.get(key);
       if (config?.publishedText !== undefined)
-        this.#published.set(key, {
+        this.#publishedBeneathCandidates.set(key, {
           text: config.publishedText,
           version: config.version,
           hasSecrets: config.hasSecrets,
         });
-      else if (config && this.#published.has(key)) this.#published.set(key, config);
-      const published = this.#published.get(key);
+      else if (config && this.#publishedBeneathCandidates.has(key)) this.#publishedBeneathCandidates.set(key, config);
+      const published = this.#publishedBeneathCandidates.get(key);
       return config ?? (published && (findFinishedAfter(values, key, published) ?? published));
     };
     const finishedCandidate = (key: string) => values.finishedCandidate?.(key);
+    // The agent's own write must not count as an edit.
     this.#edits.watch([]);
     const result = await this.#writeValid(
       { get, finishedCandidate, keys: () => values.keys(), status: values.status },
       validate,
     );
     this.#edits.watch(this.#outputs.flatMap(({ paths }) => paths));
-    if (!this.hasMarkedFile) this.#published.clear();
+    if (!this.hasMarkedFile) this.#publishedBeneathCandidates.clear();
     return result;
   }
 
   async #writeValid(values: AgentValues, validate?: Validation): Promise<WriteResult> {
-    if (!validate) return this.#write(values);
-    // Rejected changes are tried again, because the latest one may complete them, as a key does its certificate.
+    if (!validate) return this.#writeAndValidate(values);
+    // The first attempt includes the changes that were rejected before, because a later change may make them valid.
+    // For example, a new certificate is valid only together with its new key.
     const result = await this.#writeAndRecord(values, validate);
     if (result.validationError === undefined) {
       this.#validated.keepRejected(0);
       return result;
     }
-    const partial = await this.#writeFirstValid(this.#validated.reject(result.writtenConfigs, values), validate);
+    const alternatives = this.#validated.reject(result.writtenConfigs, values);
+    const partial = await this.#writeFirstValid(alternatives, validate);
     const { rejectedKeys } = this.#validated;
     const fallback = this.#validated.withoutEndedCandidates(values);
     const results = [result, partial, fallback && (await this.#writeAndRecord(fallback))];
@@ -145,13 +162,17 @@ export class FileSync {
     };
   }
 
-  /** Each alternative holds back one more rejected change, which needs valid files to stay in its place. */
+  /**
+   * Tries the alternatives until one passes. Each holds back one more rejected change than the one before. That works
+   * only if there are valid files or values to keep in place of those changes.
+   */
   async #writeFirstValid(alternatives: readonly AgentValues[], validate: Validation): Promise<WriteResult | undefined> {
-    if (this.#inherited.size > 0 || (this.#validated.isEmpty && !this.allFilesExist)) return undefined;
+    if (this.#inheritedOutputs.size > 0 || (this.#validated.isEmpty && !this.allFilesExist)) return undefined;
     for (const [n, values] of alternatives.entries()) {
       const result = await this.#writeAndRecord(values, validate);
       if (result.validationError !== undefined) continue;
-      this.#validated.keepRejected(n + 1);
+      const heldBackCount = n + 1;
+      this.#validated.keepRejected(heldBackCount);
       return result;
     }
     return undefined;
@@ -164,13 +185,13 @@ export class FileSync {
       if (config) writtenConfigs.set(key, config);
       return config;
     };
-    const result = await this.#write({ get, keys: () => values.keys(), status: values.status }, validate);
+    const result = await this.#writeAndValidate({ get, keys: () => values.keys(), status: values.status }, validate);
     if (result.validationError === undefined) this.#validated.remember(writtenConfigs, values);
     return { ...result, writtenConfigs };
   }
 
-  async #write(values: AgentValues, validate?: Validation): Promise<WriteResult> {
-    const restorable = validate ? this.#outputs.filter((output) => !this.#inherited.has(output)) : [];
+  async #writeAndValidate(values: AgentValues, validate?: Validation): Promise<WriteResult> {
+    const restorable = validate ? this.#outputs.filter((output) => !this.#inheritedOutputs.has(output)) : [];
     const unsetMarkers = restorable
       .flatMap((output) => [output.reloadMarker, output.candidateMarker])
       .filter(({ isSet }) => !isSet);
@@ -216,8 +237,8 @@ export class FileSync {
     for (const output of this.#outputs) output.endTrial();
     for (const output of written)
       // A candidate that this agent wrote and validated replaces the inherited one.
-      if (output.holdsCandidate) this.#inherited.delete(output);
-      else if (!this.#inherited.has(output)) output.candidateMarker.clear();
+      if (output.holdsCandidate) this.#inheritedOutputs.delete(output);
+      else if (!this.#inheritedOutputs.has(output)) output.candidateMarker.clear();
     return result;
   }
 
@@ -229,15 +250,16 @@ export class FileSync {
       return config;
     };
     const outcome = await output.write({ get, keys: () => values.keys(), status: values.status }, isOnTrial);
-    if (outcome === 'missing' && [...missingKeys].every((key) => this.#optionalKeys.includes(key))) return 'same';
-    if (!this.#inherited.has(output)) return outcome;
+    const lacksOnlyOptionalConfigs = [...missingKeys].every((key) => this.#optionalKeys.includes(key));
+    if (outcome === 'missing' && lacksOnlyOptionalConfigs) return 'same';
+    if (!this.#inheritedOutputs.has(output)) return outcome;
     this.#hasDeferredChange ||= outcome === 'changed';
     if (missingKeys.size > 0 && output.exists)
       for (const key of missingKeys)
         this.log.warnIfNew(`inherited ${key}`, [
           `The file of ${key} may hold the candidate of a halted rollout, and the config no longer exists. Create the config again, or correct the file.`,
         ]);
-    else if (!output.holdsCandidate) this.#inherited.delete(output);
+    else if (!output.holdsCandidate) this.#inheritedOutputs.delete(output);
     return outcome;
   }
 

@@ -139,6 +139,7 @@ export class Service implements ReloadAction {
     return fieldsWithNul.length > 0 || !isDeepStrictEqual(variables, this.#instance.variables);
   }
 
+  /** Starts the command. The argument defaults to the current variables. */
   start({ variables, keyByVariable } = this.getVariables()): void {
     const environment = { ...process.env, ...variables };
     const tree = startProgram(
@@ -148,6 +149,7 @@ export class Service implements ReloadAction {
       tooManyVariablesHint,
     );
     const { pid } = tree.child;
+    // If the command cannot be spawned at all, the agent exits instead of holding the service down.
     let wasExecuted = true;
     tree.child.once('error', () => (wasExecuted = false));
     const exitCode = waitForExitCode(tree, this.#name);
@@ -214,7 +216,9 @@ export class Service implements ReloadAction {
     await instance.tree.release();
     if (this.#isEnding) return `${this.#name} has exited.`;
     const latestVariables = this.getVariables();
-    this.start(this.#validate(latestVariables) === undefined ? latestVariables : validatedVariables);
+    // The values may have become invalid while the old processes were stopping.
+    const areLatestValid = this.#validate(latestVariables) === undefined;
+    this.start(areLatestValid ? latestVariables : validatedVariables);
     return `Restarted ${this.#name}.`;
   }
 
@@ -232,6 +236,7 @@ export class Service implements ReloadAction {
     return this.#instance && describeTakeover(this.#instance, { variables, clashes });
   }
 
+  /** Records a failed start. The agent keeps running, and the service stays down until `start` is called again. */
   #holdDown(instance: Instance, code: number): void {
     instance.hasFailedStart = true;
     const reason = `${this.#name} exited with code ${code}.`;

@@ -1,14 +1,18 @@
+// Connects an SDK client to each of the agent's projects, and presents their configs as one set of values.
+//
+// - Each project has a `LiveConfigs` (the SDK's public API, named `live` here) and a `ServiceClient` (its internals).
+// - A candidate is a value that a rollout is trying. The SDK calls this instance's part in a rollout a trial. A
+//   candidate is finished once its rollout has published it.
+// - A rejection is the reason why the service keeps an earlier value of a config. See accepted-configs.ts.
+// - A config is unavailable if it exists but cannot be served, and missing if the agent requires it but never had it.
+// - A turn is the cluster's permission to restart the service.
 import { ConfigError, type ConnectOptions, type LiveConfigs, type Status } from '@config-guardian/client';
 import { resourceKey, type SpringRequest } from '@config-guardian/protocols';
-import { createHash } from 'node:crypto';
-import { copyFile, readFile, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { basename, join } from 'node:path';
 import { Backoff, formatCount } from '@config-guardian/values';
 import {
   connectWithRuntime,
   type ExternalService,
-  ignoreInGit,
   outageAfterMs,
   type ServiceClient,
   type ServiceReport,
@@ -17,14 +21,14 @@ import {
 import { defaultInstanceName } from '../../../../libs/client/src/options/instance-name';
 import { Overrides } from '../../../../libs/client/src/options/overrides';
 import type { SignalSource } from '../../../../libs/client/src/signals/signal-source';
-import { isKey } from '../api/config-path';
 import { abortCommand } from '../terminal/command-error';
-import { decodeFile } from '../files/file-text';
-import { systemErrorReason } from '../files/system-error';
 import { AcceptedConfigs, type Verdict } from './accepted-configs';
 import type { AgentLog } from './agent-log';
 import { type AgentConfig, type AgentValues, findFinishedAfter } from './agent-values';
+import { readApiKeyFile, waitForApiKey } from './api-key-file';
+import { cacheFilePath, copyIfNewer, ignoreCacheFilesInGit } from './cache-files';
 import { sleep, formatSeconds } from './delays';
+import { findAwaitedKeys, findDeliveredKeys, findKeysRequiredInFallback } from './required-keys';
 import { ServiceFailures } from './service-failures';
 import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
 import { createSpringAccessCheck, type SpringAccessCheck } from './spring-access';
@@ -36,9 +40,6 @@ import type { TurnValues } from './turns/turn-messages';
 /** How long to wait for a node at startup before falling back to the cache. */
 const cacheFallbackMs = 5_000;
 const [minBackoffMs, maxBackoffMs] = [1_000, 30_000];
-const apiKeyPollMs = 200;
-/** A watch takes at most 200 keys, and they must fit in a URL. */
-const [maxKeys, maxKeysLength] = [200, 4_000];
 /** A higher rank is a less healthy source. */
 const sourceRanks: Readonly<Record<Status['source'], number>> = { live: 0, cache: 1, defaults: 2 };
 
@@ -48,10 +49,11 @@ export type LogPositions = readonly number[];
 /** Watches all configured projects. If several have the same key, the first project wins. */
 export class WatchedProjects implements AgentValues {
   readonly failures = new ServiceFailures(systemRuntime.clock);
+  /** In the order of `settings.projects`. Empty until all projects have connected. */
   #projects: readonly LiveConfigs[] = [];
   readonly #clients = new Map<ProjectSettings, ServiceClient>();
-  readonly #warnedKeys = new Set<string>();
-  /** The projects whose candidates the agent has passed on to the service, by key. Only these can be at fault. */
+  readonly #warnedDuplicateKeys = new Set<string>();
+  /** The project of each candidate that the service was given, by key. A failure rejects only these candidates. */
   readonly #usedCandidates = new Map<string, LiveConfigs>();
   readonly #springChecks = new WeakMap<LiveConfigs, SpringAccessCheck>();
   readonly #accepted: AcceptedConfigs;
@@ -61,6 +63,7 @@ export class WatchedProjects implements AgentValues {
   #wasDisconnected = false;
   #runtime = systemRuntime;
   #overrides: Overrides | undefined;
+  /** Set by `reportService`, if the agent starts or reloads a service. */
   #describeService: ((project: number) => ServiceReport | undefined) | undefined;
 
   constructor(
@@ -71,7 +74,9 @@ export class WatchedProjects implements AgentValues {
       Partial<AgentSettings>,
     private readonly log: AgentLog,
     private readonly onChange: (keys: readonly string[]) => void,
+    /** Returns the configs whose new values the service has yet to use. The cluster shows them as pending. */
     private readonly findUnreadKeys: () => readonly string[] = () => [],
+    /** Whether the cluster should count this instance as unavailable. */
     private readonly isUnready: () => boolean = () => false,
   ) {
     this.#readTls = createTlsReader(settings.tls, log);
@@ -79,13 +84,14 @@ export class WatchedProjects implements AgentValues {
     this.#missingKeys = findAwaitedKeys(settings);
   }
 
+  /** Returns the value that the service gets, and records that the service has received or asked for it. */
   get(key: string): AgentConfig | undefined {
     const config = this.peek(key);
     this.failures.markReceived(key, config !== undefined);
     return config;
   }
 
-  /** Like `get`, for a config that may turn out not to reach the service. */
+  /** Like `get`, but does not record the config as received. Both methods count a candidate as used. */
   peek(key: string): AgentConfig | undefined {
     return this.#judge(key).config;
   }
@@ -103,7 +109,8 @@ export class WatchedProjects implements AgentValues {
   #judge(key: string): Verdict {
     const verdict = this.#accepted.judge(key, this.#findCurrent(key));
     if (verdict.rejection === undefined) return verdict;
-    // Publishing a candidate changes no content, so it may have become the last accepted value without an event.
+    // The service falls back to the last accepted value. That may be a candidate that was published since: publishing
+    // changes no content, so no event has told `#accepted` about it.
     const finished = findFinishedAfter(this, key, verdict.config);
     if (!finished) return verdict;
     this.#accepted.remember(key, finished);
@@ -164,12 +171,17 @@ export class WatchedProjects implements AgentValues {
     return project && this.#clients.get(project);
   }
 
-  /** The application's project decides, because the key for a config that another team shares permits no application. */
+  /**
+   * Resolves with the reason if the API keys do not permit a Spring request. If a project has the application's config,
+   * only that project is asked, because an API key for a config that another team shares permits no application.
+   * Otherwise one project's permission is enough.
+   */
   async findSpringRefusal(request: SpringRequest): Promise<string | undefined> {
     const owner = this.#projects.find((live) => request.names.some((name) => live.has(resourceKey(name))));
     const check = async (live: LiveConfigs) => this.#springChecks.get(live)?.(request, live.status.index);
     const refusals = await Promise.all((owner ? [owner] : this.#projects).map(check));
-    return refusals.includes(undefined) ? undefined : refusals[0];
+    const isPermitted = refusals.includes(undefined);
+    return isPermitted ? undefined : refusals[0];
   }
 
   /** The keys of the current candidates that the agent has passed on to the service. */
@@ -269,10 +281,10 @@ export class WatchedProjects implements AgentValues {
   async connect(signal: AbortSignal, signalSource?: SignalSource): Promise<boolean> {
     if (signalSource) this.#runtime = { ...systemRuntime, signalSource };
     const { overridesFile, cacheDir } = this.settings;
-    // The SDK does this only for a directory with a single cache file.
-    if (cacheDir) await ignoreInGit(cacheDir, (name) => cacheFilePattern.test(name));
+    if (cacheDir) await ignoreCacheFilesInGit(cacheDir);
     if (overridesFile) this.#overrides = new Overrides(overridesFile, (message) => this.log.warn(message));
-    for (const { apiKeyFile } of this.settings.projects) await this.#waitForApiKey(apiKeyFile, signal);
+    for (const { apiKeyFile } of this.settings.projects)
+      await waitForApiKey(apiKeyFile, signal, { once: this.settings.once, log: this.log });
     const results = await Promise.all(this.settings.projects.map((project) => this.#connect(project, signal)));
     const connectedProjects = results.filter((project) => project !== undefined);
     if (connectedProjects.length < results.length) {
@@ -301,10 +313,11 @@ export class WatchedProjects implements AgentValues {
       );
     const { source, ageMs } = this.status;
     this.#wasDisconnected = source !== 'live';
-    const { length } = this.keys();
+    const configCount = this.keys().length;
     // Only the values of a fallback file have no known age.
-    const suffix = source === 'live' ? '' : `, using ${ageMs === Infinity ? 'fallback' : 'cached'} values`;
-    this.log.info(`Watching ${formatCount(length, 'config')}${suffix}.`);
+    const offlineSource = ageMs === Infinity ? 'fallback' : 'cached';
+    const suffix = source === 'live' ? '' : `, using ${offlineSource} values`;
+    this.log.info(`Watching ${formatCount(configCount, 'config')}${suffix}.`);
     return true;
   }
 
@@ -318,16 +331,6 @@ export class WatchedProjects implements AgentValues {
 
   async close(): Promise<void> {
     await Promise.all(this.#projects.map((project) => project.close()));
-  }
-
-  /** A secret store may create the file before it has the key. */
-  async #waitForApiKey(path: string, signal: AbortSignal): Promise<void> {
-    while (!(await hasApiKey(path))) {
-      if (signal.aborted && this.settings.once) abortCommand('failed', `The API key file ${path} is still empty.`);
-      if (signal.aborted) return;
-      this.log.warnIfNew(path, [`The API key file ${path} is empty. Waiting for the key.`]);
-      await sleep(apiKeyPollMs, signal);
-    }
   }
 
   async #connect(project: ProjectSettings, signal: AbortSignal): Promise<LiveConfigs | undefined> {
@@ -354,34 +357,39 @@ export class WatchedProjects implements AgentValues {
     const options = this.#optionsFor({ ...project, keys: project.keys ?? findDeliveredKeys(this.settings) });
     // An agent with other options may have cached the whole project.
     if (cacheDir && options.cacheFile)
-      await copyIfNewer(join(cacheDir, cacheFileName(project.apiKeyFile)), options.cacheFile);
-    // The check needs the key that the values were read with, although the file may already hold a wider one.
+      await copyIfNewer(cacheFilePath(cacheDir, project.apiKeyFile), options.cacheFile);
+    // The Spring access check must use the API key that the SDK last loaded, because the values were read with that
+    // key. The file may already hold a key with wider permissions.
     let apiKey = '';
-    const loadKey = async (): Promise<string> => (apiKey = await readKeyFile(project.apiKeyFile));
-    const check = createSpringAccessCheck(project.urls, () => apiKey, this.#readTls);
+    const loadKey = async (): Promise<string> => {
+      apiKey = await readApiKeyFile(project.apiKeyFile);
+      return apiKey;
+    };
+    const springCheck = createSpringAccessCheck(project.urls, () => apiKey, this.#readTls);
     const runtime = { ...this.#runtime, service: this.#serviceFor(project) };
     const live = await connectWithRuntime({ ...options, apiKey: loadKey }, runtime);
-    this.#springChecks.set(live, check);
+    this.#springChecks.set(live, springCheck);
     // With configs missing, a service would start without its variables, a directory would lose a file, and --once
     // would report success.
     const needsAllConfigs = service !== undefined || folder !== undefined || once;
-    const missing = live.status.unavailable?.filter((key) => !live.has(key)) ?? [];
-    if (!needsAllConfigs || missing.length === 0) return live;
+    const keysWithoutValue = live.status.unavailable?.filter((key) => !live.has(key)) ?? [];
+    if (!needsAllConfigs || keysWithoutValue.length === 0) return live;
     await live.close();
-    throw new ConfigError('no-values', `Cannot start: no cached value for ${missing.join(', ')}.`);
+    throw new ConfigError('no-values', `Cannot start: no cached value for ${keysWithoutValue.join(', ')}.`);
   }
 
+  /** Returns the hooks through which the project's SDK client learns about the service and the agent. */
   #serviceFor(project: ProjectSettings): ExternalService {
-    const service = this.failures.serviceFor(project);
+    const failureHooks = this.failures.serviceFor(project);
     const takesTurns = this.settings.turns?.maxUnavailable !== undefined && !this.settings.once;
     return {
-      ...service,
+      ...failureHooks,
       takesTurns: takesTurns && project === this.settings.projects[0],
       isUnready: this.isUnready,
       findUnreadKeys: takesTurns || reportsUnreadFiles(this.settings) ? this.findUnreadKeys : undefined,
       describe: () => this.#describeService?.(this.settings.projects.indexOf(project)),
       readsOnce: this.settings.once,
-      requiredKeys: findRequiredKeys(project, this.settings),
+      requiredKeys: findKeysRequiredInFallback(project, this.settings),
       mayCache: (configs) => this.#accepted.mayCache(project, configs),
       onCacheRead: (configs) => {
         for (const { key, text, version, hasSecrets } of configs)
@@ -389,7 +397,7 @@ export class WatchedProjects implements AgentValues {
       },
       onConnected: (client) => {
         this.#clients.set(project, client);
-        service.onConnected(client);
+        failureHooks.onConnected(client);
       },
     };
   }
@@ -417,7 +425,7 @@ export class WatchedProjects implements AgentValues {
       group: group ?? null,
       fallback: fallbackFile ?? null,
       ...(keys !== undefined && { keys }),
-      ...(cacheDir !== undefined && { cacheFile: join(cacheDir, cacheFileName(apiKeyFile, keys)) }),
+      ...(cacheDir !== undefined && { cacheFile: cacheFilePath(cacheDir, apiKeyFile, keys) }),
     };
   }
 
@@ -426,7 +434,10 @@ export class WatchedProjects implements AgentValues {
     return live?.version(key) === undefined && !live?.status.unavailable?.includes(key);
   }
 
-  /** Without an earlier value, nothing can take the place of a rejected one. `--once` could not report it later. */
+  /**
+   * Fails the start if a rejected config has no earlier value to fall back to. With `--once`, any rejection fails the
+   * start, because the agent does not stay to report it.
+   */
   #requireAcceptedValues(): void {
     const fatal = [...this.rejections].filter(([key]) => this.settings.once || !this.peek(key));
     if (fatal.length > 0) abortCommand('failed', fatal.map(([, rejection]) => rejection).join('\n'));
@@ -438,9 +449,9 @@ export class WatchedProjects implements AgentValues {
       ...this.#projects.flatMap((live) => live.keys()),
       ...(this.status.unavailable ?? []),
     ]);
-    const isAvailable = (key: string): boolean =>
+    const hasArrived = (key: string): boolean =>
       this.#accepted.checkedKeys.has(key) ? this.peek(key) !== undefined : existingKeys.has(key);
-    this.#missingKeys = this.#missingKeys.filter((key) => !isAvailable(key));
+    this.#missingKeys = this.#missingKeys.filter((key) => !hasArrived(key));
     const describe = (key: string): string =>
       `Waiting for the config ${key}, which does not exist. Correct --keys, or add --optional-keys ${key} to go on without it.`;
     const absentKeys = this.#missingKeys.filter((key) => !existingKeys.has(key));
@@ -462,40 +473,13 @@ export class WatchedProjects implements AgentValues {
     if (this.#projects.length < 2) return;
     const seen = new Set<string>();
     for (const key of this.#projects.flatMap((project) => project.keys())) {
-      if (seen.has(key) && !this.#warnedKeys.has(key)) {
-        this.#warnedKeys.add(key);
+      if (seen.has(key) && !this.#warnedDuplicateKeys.has(key)) {
+        this.#warnedDuplicateKeys.add(key);
         this.log.warn(`${key} exists in several projects. Using the one from the first project.`);
       }
       seen.add(key);
     }
   }
-}
-
-/** Returns the required configs. Unless it supplies variables, the config of a listed file is awaited with that file. */
-function findAwaitedKeys({
-  projects = [],
-  files = [],
-  folder,
-  restart,
-  once,
-}: Partial<AgentSettings>): readonly string[] {
-  const optionalKeys = projects.flatMap((project) => project.optionalKeys ?? []);
-  const writtenKeys = restart ? [] : [...files, ...(folder?.files ?? [])].map(({ key }) => key);
-  const keys = once ? [] : [...new Set(projects.flatMap((project) => project.keys ?? []))];
-  return keys.filter((key) => !optionalKeys.includes(key) && !writtenKeys.includes(key));
-}
-
-/** Returns the configs that this project must supply. */
-function findRequiredKeys(
-  { keys, optionalKeys = [] }: ProjectSettings,
-  { projects = [], files = [], folder }: Partial<AgentSettings>,
-): readonly string[] {
-  if (keys) return keys.filter((key) => !optionalKeys.includes(key));
-  // If several projects have no keys, a file's config may be in any of them.
-  if (projects.filter((project) => !project.keys).length > 1) return [];
-  const namedKeys = projects.flatMap((project) => project.keys ?? []);
-  const writtenKeys = new Set([...files, ...(folder?.files ?? [])].map(({ key }) => key));
-  return [...writtenKeys].filter((key) => !namedKeys.includes(key));
 }
 
 /** Whether the config's published value or its candidate includes secrets. */
@@ -506,61 +490,10 @@ function includesSecrets(client: ServiceClient | undefined, key: string): boolea
   return isInCandidate || values.find(key)?.hasSecrets === true;
 }
 
+/** Returns the text and identity of the config's current candidate, or no fields if it has none. */
 function findCandidate({ values, trials }: ServiceClient, key: string): Partial<DeliveredConfig> {
   const trial = trials.all.findLast(({ candidates }) => candidates.has(key));
   const text = trial?.candidates.get(key)?.value.text;
   if (!trial || text === undefined || !values.isCandidate(key)) return {};
   return { text, candidate: { key, rollout: trial.offer.id, attempt: trial.offer.attempt } };
-}
-
-/**
- * Returns the configs that can reach the service, or undefined for all. Watching any other config would report it as
- * applied.
- */
-function findDeliveredKeys({
-  files = [],
-  folder,
-  port,
-  consul,
-  restart,
-}: Partial<AgentSettings>): readonly string[] | undefined {
-  if (port || restart || (folder && !folder.files) || (consul && !consul.map)) return undefined;
-  const written = [...files, ...(folder?.files ?? [])].map(({ key }) => key);
-  const mapped = consul?.map?.map(({ config }) => config).filter(isKey) ?? [];
-  const keys = [...new Set([...written, ...mapped])].sort();
-  return keys.length > 0 && keys.length <= maxKeys && keys.join().length <= maxKeysLength ? keys : undefined;
-}
-
-/** Ignores errors, because the SDK reports a cache that it cannot write. */
-async function copyIfNewer(source: string, target: string): Promise<void> {
-  const [from, to] = await Promise.all([source, target].map((path) => stat(path).catch(() => undefined)));
-  if (from && from.mtimeMs > (to?.mtimeMs ?? 0)) await copyFile(source, target).catch(() => undefined);
-}
-
-const readKeyFile = async (path: string): Promise<string> => decodeFile(await readFile(path)).text;
-
-/**
- * Checks the API key file at startup, so that a wrong path gets a clear error. It is not checked later, because
- * the file may briefly be missing during key rotation.
- */
-async function hasApiKey(path: string): Promise<boolean> {
-  const text = await readKeyFile(path).catch((error: unknown) =>
-    abortCommand('failed', `Cannot read the API key file ${path}: ${systemErrorReason(error as Error)}.`),
-  );
-  if (text.trim() === '') return false;
-  if (!text.trim().startsWith('cfg_'))
-    abortCommand('failed', `${path} does not contain a project API key. API keys start with cfg_.`);
-  return true;
-}
-
-/** Matches the names of `cacheFileName`, and of their temporary files. */
-const cacheFilePattern = /-[0-9a-f]{8}\.json(?:\.|$)/;
-
-/** Returns a file name that is stable across restarts and does not depend on the order of the projects. */
-function cacheFileName(apiKeyFile: string, keys: readonly string[] = []): string {
-  const digest = createHash('sha256')
-    .update([apiKeyFile, ...keys].join('\n'))
-    .digest('hex')
-    .slice(0, 8);
-  return `${basename(apiKeyFile).slice(0, 100)}-${digest}.json`;
 }

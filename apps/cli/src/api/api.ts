@@ -54,6 +54,7 @@ export class Api {
   constructor(
     private readonly access: Credentials,
     private readonly progress: Progress,
+    /** How long a request is retried after a lost response. It is also the default limit for temporary errors. */
     private readonly retryTimeoutMs: number = lostResponseRetry.timeoutMs,
   ) {}
 
@@ -128,6 +129,15 @@ export class Api {
     return this.progress.during(`Waiting for ${this.url}`, work);
   }
 
+  /**
+   * Sends a request, and handles three kinds of failure:
+   *
+   * - After a 401, it renews the credentials once.
+   * - It retries a temporary error until `maxAttempts` is reached or the requests have taken `retryTimeoutMs`.
+   * - Once a response has been lost, it also retries connection errors. From then on, it gives up only when both
+   *   `maxAttempts` and the constructor's `retryTimeoutMs` are used up, and throws a `ConnectionError`, because the
+   *   request may have been applied. A connection error before that is thrown immediately.
+   */
   async #sendWithRetries<Body>(request: ApiRequest, retryTimeoutMs = this.retryTimeoutMs): Promise<Body> {
     let isRenewed = false;
     // When the first response was lost: the connection failed after the request may have reached the node.
@@ -162,7 +172,8 @@ export class Api {
       const maxDelayMs = responseLostAt === undefined ? maxBackoffMs : lostResponseRetry.maxBackoffMs;
       const delayMs = backoffMs(attempt, 200, maxDelayMs);
       // Add jitter, so that clients that failed together do not retry together.
-      await wait(Math.min(Math.max(retryAfterSeconds * 1_000, delayMs), maxBackoffMs) * (1 + Math.random() / 4));
+      const jitter = 1 + Math.random() / 4;
+      await wait(Math.min(Math.max(retryAfterSeconds * 1_000, delayMs), maxBackoffMs) * jitter);
     }
   }
 

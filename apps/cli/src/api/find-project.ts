@@ -25,7 +25,7 @@ export async function findProject(
   if (match) return requireUnambiguous(api, match);
   const parent = await findProjectInName(api, nameOrId);
   if (parent) return findEnvironment(api, parent, nameOrId.slice(parent.name.length + 1));
-  const environment = (await listOwnProjects(api)).find(
+  const environment = (await listTopLevelProjects(api)).find(
     (project) => labelOf(project) === nameOrId || (options.acceptsBaseName && project.parentName === nameOrId),
   );
   if (environment) return environment;
@@ -70,7 +70,8 @@ export function withoutNestedEnvironments(projects: readonly Project[]): readonl
 export const listVisibleProjects = (api: Api): Promise<readonly Project[]> =>
   api.list<Project>('/v1/projects', { include: 'environments' });
 
-const listOwnProjects = async (api: Api): Promise<readonly Project[]> =>
+/** Lists the visible base projects, and the environments whose base project the user cannot see. */
+const listTopLevelProjects = async (api: Api): Promise<readonly Project[]> =>
   withoutNestedEnvironments(await listVisibleProjects(api));
 
 export async function findEnvironment(api: Api, parent: Project, name: string): Promise<Project> {
@@ -107,7 +108,7 @@ const findByName = async (api: Api, name: string): Promise<Project | undefined> 
 
 async function findOnlyProject(api: Api): Promise<Project> {
   const { items } = await api.get<ApiSchemas['PageOfProjectDto']>('/v1/projects', { limit: 2 });
-  const [firstProject, secondProject] = items.length > 0 ? items : await listOwnProjects(api);
+  const [firstProject, secondProject] = items.length > 0 ? items : await listTopLevelProjects(api);
   if (firstProject && !secondProject) return firstProject;
   return abortCommand(
     'failed',
@@ -119,7 +120,7 @@ async function findOnlyProject(api: Api): Promise<Project> {
 
 async function describeProjects(api: Api): Promise<string> {
   const { items } = await api.get<ApiSchemas['PageOfProjectDto']>('/v1/projects', { limit: 20 });
-  const projects = items.length < 20 ? (await listOwnProjects(api)).slice(0, 20) : items;
+  const projects = items.length < 20 ? (await listTopLevelProjects(api)).slice(0, 20) : items;
   return projects.length === 0 ? describeNoProjects(api) : `Available projects: ${projects.map(labelOf).join(', ')}.`;
 }
 

@@ -1,3 +1,6 @@
+// YAML has block collections, which use indentation, and flow collections, which use `{}` and `[]` (`isFlow`).
+// An entry is one field of a map or one item of a list. A list item and a merge key (`<<`) have no `name`.
+// `column` is the indentation of a collection's entries. All other positions are offsets into the text.
 import {
   type Document,
   isAlias,
@@ -139,7 +142,8 @@ class YamlEditor {
   #editValue(entry: Entry, column: number, isFlow: boolean, before: JsonValue, after: JsonValue): void {
     const { node } = entry;
     const mustExpand = isAlias(node) && this.anchorsToExpand.has(node.source);
-    if (!mustExpand && this.#isSame(before, after) && (this.anchorsToExpand.size === 0 || !isCollection(node))) return;
+    const mayContainAliasToExpand = this.anchorsToExpand.size > 0 && isCollection(node);
+    if (!mustExpand && this.#isSame(before, after) && !mayContainAliasToExpand) return;
     if (this.#editEntries(node, before, after)) return;
     if (hasScalarSource(node) && !node.type?.startsWith('BLOCK') && node.tag === undefined && isScalarValue(after)) {
       const replacement = renderScalar(after, node.type, isFlow);
@@ -161,6 +165,7 @@ class YamlEditor {
   #editMap(map: YAMLMap, before: JsonObject, after: JsonObject): boolean {
     const entries = entriesOf(map);
     const ownNames = new Set(entries.flatMap(({ name }) => name ?? []));
+    // Inherited fields come from a merge key, which must go if one of them is removed or its anchor has changed.
     const inheritedNames = Object.keys(before).filter((name) => !ownNames.has(name));
     const keepsMergeKey =
       !inheritedNames.some((name) => !Object.hasOwn(after, name)) && !this.#hasChangedAlias(entries);
@@ -275,7 +280,8 @@ class YamlEditor {
   }
 
   #replaceFlowValue({ valueFrom, lacksColon, end, name }: Entry, value: JsonValue): void {
-    const separator = lacksColon && name !== undefined ? ': ' : name === undefined ? '' : ' ';
+    const fieldSeparator = lacksColon ? ': ' : ' ';
+    const separator = name === undefined ? '' : fieldSeparator;
     this.#edits.push({ from: valueFrom, to: end, replacement: separator + renderFlow(value) });
   }
 
@@ -284,11 +290,13 @@ class YamlEditor {
     const indicator = this.text[valueFrom - 1] === '-' && name === undefined ? '-' : ':';
     const [first = '', ...others] = renderAfterIndicator(indicator, value, column, this.style).split('\n');
     const lineEnd = this.#lineEnd(valueFrom);
-    const isOnLaterLine = isNode(node) && (node.range?.[0] ?? 0) > lineEnd;
-    const isBlock = end > lineEnd && !isOnLaterLine;
-    const commentFrom = isOnLaterLine || isBlock ? valueFrom : end;
+    const startsOnLaterLine = isNode(node) && (node.range?.[0] ?? 0) > lineEnd;
+    const continuesOnNextLine = end > lineEnd && !startsOnLaterLine;
+    const commentFrom = startsOnLaterLine || continuesOnNextLine ? valueFrom : end;
     const comment =
-      isCollection(node) && isBlock ? '' : (/[ \t]+#.*$/.exec(this.text.slice(commentFrom, lineEnd))?.[0] ?? '');
+      isCollection(node) && continuesOnNextLine
+        ? ''
+        : (/[ \t]+#.*$/.exec(this.text.slice(commentFrom, lineEnd))?.[0] ?? '');
     const replacement = [first + comment, ...others].join('\n');
     const to = end <= lineEnd && comment !== '' ? lineEnd : end;
     this.#edits.push({

@@ -94,6 +94,7 @@ export class ProcessTree {
   async stop({ timeoutMs, sparesDaemons = false, onTimeout }: StopOptions): Promise<readonly number[]> {
     const killAt = performance.now() + timeoutMs;
     const overdueAt = killAt - timeoutMs / 2;
+    // `giveUpAt` is set with the first SIGKILL. The first round sends SIGTERM even if the timeout is zero.
     for (let giveUpAt = Infinity, isFirst = true; ; isFirst = false) {
       const table = listProcesses();
       const members = this.#findMembers(table).filter((member) => !(sparesDaemons && this.#isDaemon(member, table)));
@@ -137,8 +138,9 @@ export class ProcessTree {
   #signal(targets: readonly ProcessEntry[], members: readonly ProcessEntry[], signal: NodeJS.Signals): void {
     // Signalling the group also reaches a process that was forked after the scan.
     const group = targets.length === members.length && !this.#sharesTerminal ? this.child.pid : undefined;
-    for (const pid of new Set(targets.map((target) => (target.group === group ? -group : target.pid))))
-      send(pid, signal);
+    // A negative PID addresses a whole process group.
+    const pids = new Set(targets.map((target) => (target.group === group ? -group : target.pid)));
+    for (const pid of pids) send(pid, signal);
   }
 
   #findMembers(table: readonly ProcessEntry[] | undefined): readonly ProcessEntry[] {

@@ -57,8 +57,10 @@ export function parsePastTime(text: string, { option, now }: Omit<TimeFlagContex
 /** Parses the inclusive end of a time range. A day or a minute includes all of it. */
 export function parseRangeEnd(text: string, input: Omit<TimeFlagContext, 'start'>): Date {
   const time = parsePastTime(text, input);
-  if (/(?:^|[t ])\d{1,2}:\d\d(?!:)/i.test(text)) return new Date(time.getTime() + 59_999);
-  if (!/^(?:[a-z]+|\d{4}-\d\d-\d\d)$/i.test(text)) return time;
+  const namesMinute = /(?:^|[t ])\d{1,2}:\d\d(?!:)/i.test(text);
+  if (namesMinute) return new Date(time.getTime() + 59_999);
+  const namesDay = /^(?:[a-z]+|\d{4}-\d\d-\d\d)$/i.test(text);
+  if (!namesDay) return time;
   const zone = requireLocalZone();
   const nextMidnight = (Math.floor(wallClockOf(time, zone) / dayMs) + 1) * dayMs;
   return new Date(nearestInstant(nextMidnight, zone.offsetAt) - 1);
@@ -101,6 +103,10 @@ const daysFromToday = new Map([
   ['tomorrow', 1],
 ]);
 
+/**
+ * Parses a day, a time of day, or both, in the local time zone. A wall-clock time (`wallMs`) is what a local clock shows,
+ * and an instant is a real point in time. Around a daylight saving change, a wall-clock time has no instant or two.
+ */
 function parseLocal(text: string, input: TimeFlagContext, direction: Direction): Date | undefined {
   const [, day, time = direction === -1 && day !== undefined ? '0:00' : ''] =
     /^(?:([a-z]+|\d{4}-\d\d-\d\d)(?:$|[t ]| at ))?(?:(\d{1,2}:\d\d)(?::00)?)?$/.exec(text.toLowerCase()) ?? [];
@@ -111,7 +117,10 @@ function parseLocal(text: string, input: TimeFlagContext, direction: Direction):
   const [firstWallMs, nextWallMs] = candidateDays(day, input, direction, zone).map((midnight) => midnight + timeMs);
   if (firstWallMs === undefined) return undefined;
   const { offsetAt } = zone;
-  const isInRange = (instant: number): boolean => instant > input.start.getTime() === (direction === 1);
+  const isInRange = (instant: number): boolean => {
+    const isAfterStart = instant > input.start.getTime();
+    return direction === 1 ? isAfterStart : !isAfterStart;
+  };
   const isFirstInRange = [nearestInstant(firstWallMs, offsetAt), ...instantsOf(firstWallMs, offsetAt)].some(isInRange);
   const wallMs = isFirstInRange ? firstWallMs : (nextWallMs ?? firstWallMs);
   const instants = instantsOf(wallMs, offsetAt);

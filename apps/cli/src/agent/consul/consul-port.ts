@@ -113,6 +113,7 @@ class ConsulRoutes {
     const isRead = request.method === 'GET';
     const deletesTree = request.method === 'DELETE' && target.parameters.has('recurse');
     const range = isRead ? query : { key: query.key, isPrefix: deletesTree };
+    // How many keys of the range the agent serves itself: all, some or none.
     const ownership = upstream ? ownershipOf(this.keys.map, range) : 'all';
     if (upstream && ownership === 'none') return upstream.forward(request, response, closeSignalOf(response));
     if (request.method === 'PUT' || request.method === 'DELETE') this.#rejectWrite(range);
@@ -126,14 +127,16 @@ class ConsulRoutes {
       return this.#reads.readMerged(query, blocking, list, closeSignalOf(response));
     }
     if (blocking.minIndex === 0) return this.#reads.read(query, request.url);
-    // In Consul, the index of a single key is its ModifyIndex. A client that waits for that one would never be held.
+    // For a single key, Consul's clients may wait for the key's ModifyIndex instead of the index of the last response.
+    // The agent's index is usually higher, so such a query would never block. If the key still has that ModifyIndex,
+    // the query waits for the agent's next index instead.
     const isBehind = !query.isPrefix && blocking.minIndex < this.index.value;
     const isUnchanged = isBehind && this.keys.read(query).entries[0]?.modifyIndex === blocking.minIndex;
     await this.#hold(isUnchanged ? { ...blocking, minIndex: this.index.value } : blocking, response);
     return this.#reads.read(query);
   }
 
-  /** Answers the two requests of Spring's health check. */
+  /** Without an upstream, answers the two requests of Spring's health check in Consul's place. */
   async #standIn(request: IncomingMessage, response: ServerResponse, target: ConsulTarget): Promise<PreparedReply> {
     const isLeaderQuery = target.path === '/v1/status/leader';
     if (request.method !== 'GET' || (!isLeaderQuery && target.path !== '/v1/catalog/services'))
@@ -147,6 +150,7 @@ class ConsulRoutes {
     return indexedReply({ status: 200, type: 'application/json', body }, this.index.value);
   }
 
+  /** Implements a blocking query: waits until the index exceeds `minIndex`, or `waitMs` has passed. */
   async #hold({ minIndex, waitMs }: Blocking, response: ServerResponse): Promise<void> {
     requireLoaded(this.values);
     const signal = closeSignalOf(response);

@@ -49,7 +49,7 @@ export class CountedRequests implements SignalSource {
     responses: noCount,
     refusals: noCount,
   };
-  /** It outlasts a restart, until the new processes report or turn out to have no counter. */
+  /** A restart keeps the status until the new processes report, or turn out to have no counter. */
   #status: keyof typeof statusMessages | undefined;
   #awaitsCounter = false;
   #servingSince: number | undefined;
@@ -70,8 +70,9 @@ export class CountedRequests implements SignalSource {
     this.#processes.set(process, { message, heardAt: this.service.now(), wasServing: isServing, isSilent: false });
     this.#awaitsCounter = false;
     this.#setStatus('counting');
-    const spansStart = previous?.wasServing === false;
-    if (isServing && !spansStart) this.#addIncrease(previous, message.totals);
+    // The increase since a message from before the service was serving would include failures during its start.
+    const includesStartup = previous?.wasServing === false;
+    if (isServing && !includesStartup) this.#addIncrease(previous, message.totals);
   }
 
   /** The requests that a process leaves unanswered have failed. */
@@ -103,7 +104,7 @@ export class CountedRequests implements SignalSource {
     if (this.#awaitsCounter && now - this.#servingSince >= graceMs) this.#setStatus('missing');
   }
 
-  /** A process that stays blocked never reports its stall. */
+  /** Counts the time of each silent process as a stall, because a process that stays blocked never reports its own. */
   #countSilences(now: number): void {
     const elapsedMs = now - this.#readAt;
     if (elapsedMs > maxReadGapMs) return;
@@ -118,8 +119,8 @@ export class CountedRequests implements SignalSource {
     const earlier = previous?.message.totals ?? {};
     for (const signal of countSignals) if (current[signal]) this.#add(signal, minus(current[signal], earlier[signal]));
     for (const signal of timeSignals) {
-      const isCounted = signal === 'stalls' && previous?.isSilent;
-      if (current[signal] && !isCounted) this.#addSeconds(signal, minus(current[signal], earlier[signal]));
+      const wasCountedAsSilence = signal === 'stalls' && previous?.isSilent;
+      if (current[signal] && !wasCountedAsSilence) this.#addSeconds(signal, minus(current[signal], earlier[signal]));
     }
     if (!current.latency) return;
     const { all = 0, totalMs = 0 } = this.#totals.latency ?? {};

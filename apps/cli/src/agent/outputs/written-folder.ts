@@ -107,6 +107,7 @@ export class WrittenFolder implements Output {
     return this.#pendingRemoval;
   }
 
+  /** `isOnTrial` means that a validation follows, which may call `undo`. See `Output` for the markers. */
   async write(values: AgentValues, isOnTrial = false): Promise<WriteOutcome> {
     this.#replaced = undefined;
     this.#expectedFiles = [];
@@ -127,10 +128,12 @@ export class WrittenFolder implements Output {
     const isUnlinked = (name: string): boolean => this.#linkedNames.has(name) && !links.has(name);
     const changedNames = [...names].filter((name) => texts.get(name) !== existing?.get(name) || isUnlinked(name));
     const isSame = existing !== undefined && changedNames.length === 0;
-    if (!isSame && currentGeneration !== undefined && this.#ownGenerations.size === 0 && !this.candidateMarker.isSet) {
+    const isFromEarlierRun = currentGeneration !== undefined && this.#ownGenerations.size === 0;
+    if (!isSame && isFromEarlierRun && !this.candidateMarker.isSet) {
       const { mtimeMs } = await lstat(join(this.#path, dataLink));
       if (mayBeNewer(mtimeMs, values)) return 'kept';
     }
+
     const previousMode = await this.#findDifferentMode(existing);
     if (this.requestedMode === undefined)
       for (const { key, path } of files.filter((file) => changedNames.includes(file.path)))
@@ -138,23 +141,23 @@ export class WrittenFolder implements Output {
     if (isOnTrial && !isSame && currentGeneration !== undefined && !this.candidateMarker.isSet)
       await this.#backUp(currentGeneration);
     if (this.holdsCandidate || (isOnTrial && !isSame)) await this.candidateMarker.set();
-    if (!isSame || previousMode !== undefined) {
+
+    const needsNewGeneration = !isSame || previousMode !== undefined;
+    if (needsNewGeneration) {
       if (this.needsReload && !isSame) await this.reloadMarker.set();
       const newGeneration = await this.#switchTo(texts, new Set(changedNames), currentGeneration);
       if (isOnTrial) this.#replaced = { texts: existing, generation: newGeneration };
       if (currentGeneration !== undefined && currentGeneration !== this.#backupGeneration)
         this.#removeSoon(currentGeneration);
       if (previousMode !== undefined) logModeChange(this.log, `the files in ${this.#path}`, previousMode, this.#mode);
-      const summary = changedNames
-        .slice(0, maxLoggedChanges)
-        .map((name) => (texts.has(name) ? versions.get(name) : `${name} removed`));
-      if (changedNames.length > maxLoggedChanges) summary.push(`${changedNames.length - maxLoggedChanges} more`);
-      if (!isSame) this.log.info(`Wrote ${this.#path}: ${summary.join(', ') || 'no configs'}.`, { path: this.#path });
+      if (!isSame)
+        this.log.info(`Wrote ${this.#path}: ${describeChanges(changedNames, texts, versions)}.`, { path: this.#path });
       await this.#updateLinks(links, texts);
       await this.#removeOldGenerations(newGeneration, currentGeneration, this.#backupGeneration);
     } else await this.#updateLinks(links, texts);
     this.#expectedFiles = [...texts.keys()];
-    return isSame ? (isComplete ? 'same' : 'missing') : 'changed';
+    if (!isSame) return 'changed';
+    return isComplete ? 'same' : 'missing';
   }
 
   async undo(): Promise<void> {
@@ -251,7 +254,10 @@ export class WrittenFolder implements Output {
     return [texts, isComplete];
   }
 
-  /** A key without a config may be misspelled, and the file that an earlier run wrote may be the one that was meant. */
+  /**
+   * While one of `--keys` has no config, adds to `texts` the existing files of configs that this agent never watched.
+   * The key may be misspelled, and the service may still need the file that an earlier run wrote for the correct one.
+   */
   #keepUnwatchedFiles(texts: Map<string, string>, existing: FileContents | undefined, values: AgentValues): void {
     const { files, keys = [] } = this.folder;
     if (files || keys.length === 0) return;
@@ -353,6 +359,19 @@ export class WrittenFolder implements Output {
     await rm(join(this.#path, generation), { recursive: true, force: true }).catch(() => undefined);
     this.#ownGenerations.delete(generation);
   }
+}
+
+/** `versions` has the key and version of each file's config, by file name. */
+function describeChanges(
+  changedNames: readonly string[],
+  texts: FileContents,
+  versions: ReadonlyMap<string, string>,
+): string {
+  const summary = changedNames
+    .slice(0, maxLoggedChanges)
+    .map((name) => (texts.has(name) ? versions.get(name) : `${name} removed`));
+  if (changedNames.length > maxLoggedChanges) summary.push(`${changedNames.length - maxLoggedChanges} more`);
+  return summary.join(', ') || 'no configs';
 }
 
 /**

@@ -217,7 +217,7 @@ function parsePort(input?: RawOption, allowRemoteInput?: RawOption): PortSetting
 function parseConsul(input: RawOptions): ConsulSettings | undefined {
   const port = parsePort(input.consul, input.allowRemote);
   const dependent = input.consulUpstream ?? input.consulKeys;
-  // The map may be in a file that an init container shares, which runs with --once and opens no port.
+  // An init container may share the config file that has these options. It runs with --once and opens no port.
   if (!port && dependent && !parseBoolean(input.once))
     abortCommand('failed', `${dependent.source} requires --consul ADDRESS.`);
   if (!port) return undefined;
@@ -246,7 +246,7 @@ function parseTurns(input: RawOptions, hasService: boolean): AgentSettings['turn
   if (address !== undefined) parseListenAddress(address, true, readyListen?.source);
   if (readyListen && !health && !ready)
     abortCommand('failed', `${readyListen.source} requires --health URL or --ready URL.`);
-  // With local overrides, the health of this service proves nothing about the values of the others.
+  // An agent with local overrides takes no turns: its health proves nothing about the values of the other instances.
   const maxUnavailable = overrides ? undefined : limit;
   if (maxUnavailable === undefined && address === undefined) return undefined;
   return { maxUnavailable, readyListen: address, drainMs: readyListen ? (parseDuration(unreadyFor) ?? 10_000) : 0 };
@@ -303,7 +303,8 @@ function parseDuration(input: RawOption | undefined): number | undefined {
 }
 
 function parseBoolean(input: RawOption | undefined): boolean {
-  if (!input || input.value === true) return input !== undefined;
+  if (!input) return false;
+  if (input.value === true) return true;
   return oneOf(input, ['true', 'false']) === 'true';
 }
 
@@ -314,8 +315,10 @@ function oneOf<Name extends string>(input: RawOption | undefined, names: readonl
 }
 
 /** Converts a scalar to a string. Returns undefined for null, arrays and objects. */
-const scalarToString = (value: JsonValue): string | undefined =>
-  typeof value === 'string' ? value : value === null || typeof value === 'object' ? undefined : jsonText(value);
+function scalarToString(value: JsonValue): string | undefined {
+  if (typeof value === 'string') return value;
+  return value === null || typeof value === 'object' ? undefined : jsonText(value);
+}
 
 function parseString(input: RawOption | undefined): string | undefined {
   return input && (scalarToString(input.value) || rejectOption(input, 'a string'));

@@ -119,6 +119,7 @@ export class TurnTaker {
   #cancelReread: (() => void) | undefined;
   /** Whether the last reread has failed. */
   #isUnconfirmed = false;
+  /** In the phase `rereading`: whether a drain came first. If so, the service stays unready during the reread. */
   #hasDrained = false;
 
   constructor(
@@ -162,7 +163,7 @@ export class TurnTaker {
     if (this.#health === 'unknown') this.#phase = 'undecided';
     else if (maxUnavailable === undefined) this.#spread();
     else if (this.#health === 'down') this.#restart();
-    else if (this.#isUnconfirmed && !this.#restartsUnconfirmed) this.#waitForConfirmation();
+    else if (this.#isUnconfirmed && !this.#mayRestartUnconfirmed) this.#waitForConfirmation();
     else this.#ask(keys, maxUnavailable);
   }
 
@@ -270,7 +271,8 @@ export class TurnTaker {
   #onUnreadyProbe(): void {
     this.#failedProbes = 0;
     this.#unreadyProbes += 1;
-    // The limit does not hold an unready asker, so a glitch must not turn a serving instance into one.
+    // The cluster grants an unready instance its turn regardless of `maxUnavailable`. A serving instance therefore counts
+    // as unready only after several such probes, so that one glitch cannot bypass the limit.
     if (this.#health === 'down' || this.#unreadyProbes >= maxFailedProbes) this.#setHealth('unready');
   }
 
@@ -365,8 +367,11 @@ export class TurnTaker {
     });
   }
 
-  /** A service that is not serving has nothing to lose, and a withdrawn candidate may be harmful. */
-  get #restartsUnconfirmed(): boolean {
+  /**
+   * Whether the service may restart although a reread has failed. A service that is not serving has nothing to lose,
+   * and a withdrawn candidate may be harmful.
+   */
+  get #mayRestartUnconfirmed(): boolean {
     return this.#health !== 'serving' || this.deps.describeRestart().dropsCandidate;
   }
 
@@ -377,7 +382,7 @@ export class TurnTaker {
     this.#phase = 'rereading';
     this.#hasDrained = hasDrained;
     this.#cancelReread = reread((error) => {
-      if (error === undefined || this.#restartsUnconfirmed) return this.#restart();
+      if (error === undefined || this.#mayRestartUnconfirmed) return this.#restart();
       this.deps.log.warnIfNew('turns', [`Gave the turn back, and the service keeps running. ${error}`]);
       this.#isUnconfirmed = true;
       this.giveBackTurn();

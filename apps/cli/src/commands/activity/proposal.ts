@@ -1,3 +1,9 @@
+// Previews and applies the changes that the server proposes for `cg replace`, `cg undo` and `cg rollback`.
+//
+// - A batch is a part of the proposal that fits in one changeset. `preview[n]` is the dry run of `items[n]`.
+// - A round previews, reviews and submits one or more batches. If the server has more changes afterwards (`hasMore`),
+//   the next round asks for them.
+// - A policy error means that a valid change needs approval, a rollout or a confirmation. Other errors make it invalid.
 import {
   findStagedProjects,
   formatCount,
@@ -28,11 +34,11 @@ export type Proposal = ApiSchemas['ProposedChangesDto'];
 interface ProposalOptions {
   readonly title: string;
   readonly proposal: Proposal;
-  /** The parts of the proposal that each fit in a changeset. By default, it is one. */
+  /** All batches, if the caller has already fetched them. By default, `proposal` is the first batch. */
   readonly batches?: readonly Proposal[];
   /** Asks the server for the next batch: the one after the given item, or else what is left to do now. */
   readonly proposeRest?: (after?: Proposal['items'][number]) => Promise<Proposal>;
-  /** `proposeRest` can also continue after an item that was applied, so the server need not check the earlier ones again. */
+  /** The items are sorted by key, so the next round continues after the last item instead of starting over. */
   readonly isSortedByKey?: true;
   /** The proposal only replaces values, so a change request gets patches instead of whole documents. */
   readonly isReplacement?: true;
@@ -97,13 +103,14 @@ export async function applyProposal(
   const counts = { changed: 0, requested: 0 };
   try {
     for (let round: Proposal | undefined = proposal; round;) {
-      // A change request leaves the configs as they are, so the rest cannot be asked for afterwards.
+      // A change request leaves the configs as they are, so a later round would propose the same changes again. All
+      // batches are therefore fetched in advance.
       const needsRequest = opensChangeRequest(options) || (options.emergency === undefined && needsApproval(round));
       const batches: readonly Proposal[] =
         plan.batches ?? (isConfirmed && needsRequest ? await fetchAllBatches(round, plan, rounds) : [round]);
       round = mergeBatches(round, batches);
       rounds.push(round);
-      if (!opensRequest && isText(out)) out.differences(round, await describePreview(context, plan, round.preview));
+      if (!opensRequest && printsText(out)) out.differences(round, await describePreview(context, plan, round.preview));
       out.message(plan.notes ?? []);
       warnAboutAffectedRequests(context, round.preview);
       const stagesHint = await describeRequiredStages(context, options, plan, round);
@@ -131,10 +138,10 @@ export async function applyProposal(
       for (const batch of batches.toSorted((a, b) => Number(isRestricted(b)) - Number(isRestricted(a))))
         counts[await submitBatch(context, options, plan, batch)] += validItemsOf(batch).length;
       if (counts.changed > changedBefore) await reportStoppedSchedules(context, round.preview);
-      const continues: boolean = round.hasMore && counts.changed > changedBefore;
+      const needsAnotherRound: boolean = round.hasMore && counts.changed > changedBefore;
       round =
-        continues && proposeRest
-          ? withoutSeen(await proposeRest(plan.isSortedByKey && round.items.at(-1)), rounds)
+        needsAnotherRound && proposeRest
+          ? withoutEarlierItems(await proposeRest(plan.isSortedByKey && round.items.at(-1)), rounds)
           : undefined;
     }
   } catch (error) {
@@ -145,7 +152,7 @@ export async function applyProposal(
     throw error;
   } finally {
     // Programs expect one JSON document, however many batches there were.
-    if (!opensRequest && !isText(out) && rounds.length > 0) out.object(mergeBatches(proposal, rounds), '');
+    if (!opensRequest && !printsText(out) && rounds.length > 0) out.object(mergeBatches(proposal, rounds), '');
   }
   if (counts.changed > 0) out.message(`Changed ${formatCount(counts.changed, 'config')}.`);
   const { preview, hasMore } = mergeBatches(proposal, rounds);
@@ -193,7 +200,7 @@ async function fetchAllBatches(
     if (!proposeRest) abortCommand('failed', 'No change request was opened: the changes do not fit in one.');
     batch = await proposeRest(batch.items.at(-1));
   }
-  return batches.map((batch) => withoutSeen(batch, earlier));
+  return batches.map((batch) => withoutEarlierItems(batch, earlier));
 }
 
 /** Applies the valid items of a batch, or opens a change request for them. */
@@ -213,6 +220,7 @@ async function submitBatch(
   return (await applyOrOpenRequest(context, options, buildDraft, apply)) ? 'changed' : 'requested';
 }
 
+/** Implements `--split`: opens one change request for each project that requires stages, and one for the rest. */
 async function submitSplit(
   context: ProposalContext,
   options: ChangeOptions,
@@ -225,10 +233,10 @@ async function submitSplit(
     .flatMap(({ errors }) => errors)
     .filter(({ keyword }) => keyword === 'rollout-running' || (keyword === 'suspicious-change' && !options.confirm));
   if (blockers.length > 0) abortCommand('failed', [...new Set(blockers.map(errorMessage)), 'Nothing was changed.']);
-  const previewByName = new Map(previews.map((preview) => [nameOf(preview), preview]));
+  const previewByConfigId = new Map(previews.map((preview) => [configIdOf(preview), preview]));
   const parts = splitByStages(batches.map(validItemsOf), findStagedProjects(previews)).map(
     ({ stagedProjectId, items }) => {
-      const preview = items.flatMap((item) => previewByName.get(nameOf(item)) ?? []);
+      const preview = items.flatMap((item) => previewByConfigId.get(configIdOf(item)) ?? []);
       return {
         stagedProjectId,
         draft: { title, note: options.note, items, patches: toPatchItems(items, { preview }) },
@@ -242,7 +250,10 @@ async function submitSplit(
     );
 }
 
-/** Names the projects whose required stages block the change, unless the server's "this project" is clear. */
+/**
+ * Returns a message that names the projects whose required stages block the change. Returns undefined if there are
+ * none, or if the server's own error is clear enough, because "this project" can mean only one.
+ */
 async function describeRequiredStages(
   { api }: ProposalContext,
   { emergency, stages }: ChangeOptions,
@@ -271,7 +282,7 @@ function toPatchItems(items: Proposal['items'], { preview }: Pick<Proposal, 'pre
   });
 }
 
-const isText = ({ format }: Context['out']): boolean => format === undefined || format === 'table';
+const printsText = ({ format }: Context['out']): boolean => format === undefined || format === 'table';
 
 const validItemsOf = ({ items, preview }: Proposal): Proposal['items'] =>
   items.filter((_item, index) => preview[index] !== undefined && !isInvalid(preview[index]));
@@ -285,16 +296,16 @@ async function describePreview(
   return describeItems(preview.map(withoutPolicyErrors), projectLabelOf);
 }
 
-const nameOf = ({ projectId, key }: { readonly projectId: string; readonly key: string }): string =>
+const configIdOf = ({ projectId, key }: { readonly projectId: string; readonly key: string }): string =>
   `${projectId} ${key}`;
 
-/** Invalid items return in every batch, and no config is written twice. */
-function withoutSeen(batch: Proposal, earlier: readonly Proposal[]): Proposal {
-  const seen = new Set(earlier.flatMap(({ items }) => items.map(nameOf)));
+/** The server proposes invalid items again in every batch. This also ensures that no config is written twice. */
+function withoutEarlierItems(batch: Proposal, earlier: readonly Proposal[]): Proposal {
+  const seen = new Set(earlier.flatMap(({ items }) => items.map(configIdOf)));
   return {
     ...batch,
-    items: batch.items.filter((item) => !seen.has(nameOf(item))),
-    preview: batch.preview.filter((item) => !seen.has(nameOf(item))),
+    items: batch.items.filter((item) => !seen.has(configIdOf(item))),
+    preview: batch.preview.filter((item) => !seen.has(configIdOf(item))),
   };
 }
 

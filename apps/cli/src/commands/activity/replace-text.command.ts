@@ -58,7 +58,9 @@ export const replaceCommand = (): Command =>
         const { following, skipped } = splitCopies(proposal);
         context.out.message([...describeCopies(following, 'follows'), ...describeCopies(skipped, 'keeps')]);
         context.out.message(listMatches('They are skipped unless you add --no-whole', proposal.skippedMatches));
-        const emptyMessage = `No ${skipped.length > 0 ? 'other ' : ''}value contains ${formatShortValue(find)}${whole ? ' as a whole word or number' : ''}${exception}.`;
+        const subject = skipped.length > 0 ? 'No other value' : 'No value';
+        const manner = whole ? ' as a whole word or number' : '';
+        const emptyMessage = `${subject} contains ${formatShortValue(find)}${manner}${exception}.`;
         await applyProposal(context, options, {
           // A title cannot be erased from the audit log, and either text may be a password.
           title: 'Find and replace',
@@ -116,7 +118,10 @@ function mergePages(pages: readonly Page[]): Page {
   };
 }
 
-/** The server omits all copies. Those whose source is replaced get the new text from there. */
+/**
+ * A copy is a config that is linked to a source in another project, and the server never proposes to change one. A copy
+ * follows if its source is among the replaced configs, and is skipped otherwise.
+ */
 function splitCopies({ items, linkedConfigs = [] }: Page): Record<'following' | 'skipped', readonly LinkedConfig[]> {
   const replaced = new Set(items.map(({ projectId, key }) => `${projectId} ${key}`));
   const isFollowing = ({ key, source }: LinkedConfig): boolean => replaced.has(`${source.projectId} ${key}`);

@@ -23,7 +23,8 @@ import { formatWarning } from '../shared/risky-changes';
 
 /**
  * A change request as returned in lists. `hash` covers everything that an approval applies to, `problem` says why it
- * cannot be published now, and `isBehind` means that one of its configs has changed since it was opened.
+ * cannot be published now, and `isBehind` means that one of its configs has changed since it was opened. `isLive` marks a
+ * temporary change that is published and has not expired yet.
  */
 export type ChangeRequest = ApiSchemas['RequestDto'];
 
@@ -108,11 +109,10 @@ function describeHiddenSteps(
     const target = path.replace(/\/-$/, '');
     const isShown = changes.some(({ pointer }) => isInside(pointer, target) || isInside(target, pointer));
     if (isShown && op !== 'test') return [];
-    const action =
-      op === 'remove'
-        ? 'is removed'
-        : `${op === 'test' ? 'must be' : 'is set to'} ${jsonText(maskPasswords(value, { key, pointer: path }))}`;
-    return `${path || 'The content'} ${action}`;
+    const subject = path || 'The content';
+    if (op === 'remove') return `${subject} is removed`;
+    const verb = op === 'test' ? 'must be' : 'is set to';
+    return `${subject} ${verb} ${jsonText(maskPasswords(value, { key, pointer: path }))}`;
   });
 }
 
@@ -151,11 +151,10 @@ function describeNextAction(request: ChangeRequestDetails): readonly string[] {
   if (state === 'open' && publishOnApproval) return ['The last approval publishes it.'];
   if (problem !== null) return [];
   if (state === 'failed') return [`To publish it now, run: cg publish ${id}`];
-  return state === 'approved' && publishAt === null
-    ? [
-        `${request.approvals.length > 0 ? 'Approved,' : 'It needs no approval, and is'} not live yet. To publish it, run: cg publish ${id}`,
-      ]
-    : [];
+  if (state !== 'approved' || publishAt !== null) return [];
+  const status =
+    request.approvals.length > 0 ? 'Approved, not live yet.' : 'It needs no approval, and is not live yet.';
+  return [`${status} To publish it, run: cg publish ${id}`];
 }
 
 function explainState(request: ChangeRequestDetails): string {

@@ -120,21 +120,15 @@ export const protectCommand = (): Command =>
           const updated = await setProtection(context, project, requested, mode);
           out.object(updated, await describeProtection(api, project, projectName, updated));
         }
-        if (allEnvironments)
-          return changeEach(
-            lift ? environments.filter(({ isProtected }) => isProtected !== false) : environments,
-            async (environment) =>
-              out.message(
-                lift
-                  ? await removeProtection(api, environment, labelOf(environment))
-                  : await describeProtection(
-                      api,
-                      environment,
-                      labelOf(environment),
-                      await setProtection(context, environment, requested, mode),
-                    ),
-              ),
-          );
+        const changeEnvironment = async (environment: Project): Promise<void> => {
+          if (lift) return out.message(await removeProtection(api, environment, labelOf(environment)));
+          const updated = await setProtection(context, environment, requested, mode);
+          out.message(await describeProtection(api, environment, labelOf(environment), updated));
+        };
+        if (allEnvironments) {
+          const affected = lift ? environments.filter(({ isProtected }) => isProtected !== false) : environments;
+          return changeEach(affected, changeEnvironment);
+        }
         const untouched = environments.flatMap((environment) => {
           if (environment.isProtected === undefined) return [];
           if (!environment.isProtected) return lift ? [] : `${labelOf(environment)} is NOT protected.`;
@@ -144,6 +138,7 @@ export const protectCommand = (): Command =>
       }),
     );
 
+/** Whether the options are only `--lift` or `--no-...` flags. Such a command needs no `--weaken`. */
 function onlyTurnsOff({ lift, approvals, undoHours, emergency, secrets, approvers }: Options): boolean {
   const changes = [approvals, undoHours, emergency, secrets, approvers].filter((value) => value !== undefined);
   return lift === true || (changes.length > 0 && changes.every((value) => value === false));

@@ -88,66 +88,89 @@ export function rollbackCommand(): Command {
             'failed',
             'Specify a config (cg rollback KEY), or use --as-of TIME to roll back the whole project.',
           );
-        const { api, out, currentProject } = context;
-        const { note, withSchema, emergency } = options;
+        const { api, currentProject } = context;
         const project = await currentProject();
         const current = await findConfig(api, project, requireKey(key));
-        const config = { projectId: project.id, key };
         if (current && requestedVersion === undefined && command.parent?.args[0] === 'restore')
           abortCommand(
             'failed',
             `${key} is not deleted. To return to an earlier version, run: cg rollback ${key}${context.targetFlags}`,
           );
         if (current && requestedVersion === undefined) await requireNoLaterRotation(context, project, current);
-        if (!current) {
-          const { version, content, schemaId } = await findVersionToRestore(context, project, key, requestedVersion);
-          const item = { ...config, operation: 'create', schemaId, content } as const;
-          const summary = { title: shorten(`Restore ${key}`, 200), note, isRollback: true } as const;
-          // Only a changeset can state that a new config is a rollback, which may exceed the memory budget.
-          const changeset = await applyOneOrOpenRequest(context, options, { ...summary, item }, (query) =>
-            api.change<object>('POST', '/v1/changesets', { ...summary, items: [item], emergency }, query),
-          );
-          if (!changeset) return;
-          const created = await api.get<StoredConfig>(configUrlPath(project, key));
-          out.object(created, `Restored ${key} from version ${version}. It is now at version ${created.version}.`);
-          return remindToPromote({ api, out }, project, [key]);
-        }
-        const targetVersion = requestedVersion ?? (await choosePreviousVersion(context, project, current, options));
-        const { version: expectedVersion } = current;
-        const { content, schemaId } = await api.get<ApiSchemas['RevisionDto']>(
-          `${configUrlPath(project, key)}/revisions/${targetVersion}`,
-        );
-        const update = { ...config, operation: 'update', expectedVersion, content } as const;
-        const item: ChangesetItem = withSchema ? { ...update, schemaId } : update;
-        // A change request gets an update, but only a rollback is checked for secrets that were rotated since.
-        const previewedItem: ChangesetItem = { ...config, operation: 'rollback', targetVersion, expectedVersion };
-        const title = `Roll back ${key} to version ${targetVersion}`;
-        const updatedConfig = await applyOneOrOpenRequest(
-          context,
-          options,
-          { title, note, item, previewedItem, isRollback: true },
-          (query) => {
-            const body = { targetVersion, expectedVersion, note, withSchema, emergency, confirm: options.confirm };
-            return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body, query);
-          },
-        );
-        if (!updatedConfig) return;
-        const lines = describeChanges(changesBetween(current.content, updatedConfig.content), {
-          key,
-          isPlainData: holdsPlainData(updatedConfig),
-        }).map((line) => `  ${line}`);
-        out.object(updatedConfig, [
-          `Rolled back ${key} to version ${targetVersion}. It is now at version ${updatedConfig.version}.`,
-          ...lines,
-        ]);
-        if (project.parentId !== null)
-          out.message(
-            'Rolled-back values that came from the base project return with the next promotion, unless you change them there.',
-          );
-        await remindToPromote({ api, out }, project, [key]);
+        if (!current) return restoreDeleted(context, { project, key, requestedVersion }, options);
+        return rollBackToVersion(context, { project, key, requestedVersion }, current, options);
       }),
     );
   return command;
+}
+
+interface RollbackTarget {
+  readonly project: Project;
+  readonly key: string;
+  /** Undefined if the user named no version. */
+  readonly requestedVersion: number | undefined;
+}
+
+async function restoreDeleted(context: Context, target: RollbackTarget, options: Options): Promise<void> {
+  const { api, out } = context;
+  const { project, key, requestedVersion } = target;
+  const { note, emergency } = options;
+  const config = { projectId: project.id, key };
+  const { version, content, schemaId } = await findVersionToRestore(context, project, key, requestedVersion);
+  const item = { ...config, operation: 'create', schemaId, content } as const;
+  const summary = { title: shorten(`Restore ${key}`, 200), note, isRollback: true } as const;
+  // Only a changeset can state that a new config is a rollback, which may exceed the memory budget.
+  const changeset = await applyOneOrOpenRequest(context, options, { ...summary, item }, (query) =>
+    api.change<object>('POST', '/v1/changesets', { ...summary, items: [item], emergency }, query),
+  );
+  if (!changeset) return;
+  const created = await api.get<StoredConfig>(configUrlPath(project, key));
+  out.object(created, `Restored ${key} from version ${version}. It is now at version ${created.version}.`);
+  return remindToPromote({ api, out }, project, [key]);
+}
+
+async function rollBackToVersion(
+  context: Context,
+  { project, key, requestedVersion }: RollbackTarget,
+  current: StoredConfig,
+  options: Options,
+): Promise<void> {
+  const { api, out } = context;
+  const { note, withSchema, emergency } = options;
+  const config = { projectId: project.id, key };
+  const targetVersion = requestedVersion ?? (await choosePreviousVersion(context, project, current, options));
+  const { version: expectedVersion } = current;
+  const { content, schemaId } = await api.get<ApiSchemas['RevisionDto']>(
+    `${configUrlPath(project, key)}/revisions/${targetVersion}`,
+  );
+  const update = { ...config, operation: 'update', expectedVersion, content } as const;
+  const item: ChangesetItem = withSchema ? { ...update, schemaId } : update;
+  // A change request gets an update, but only a rollback is checked for secrets that were rotated since.
+  const previewedItem: ChangesetItem = { ...config, operation: 'rollback', targetVersion, expectedVersion };
+  const title = `Roll back ${key} to version ${targetVersion}`;
+  const updatedConfig = await applyOneOrOpenRequest(
+    context,
+    options,
+    { title, note, item, previewedItem, isRollback: true },
+    (query) => {
+      const body = { targetVersion, expectedVersion, note, withSchema, emergency, confirm: options.confirm };
+      return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body, query);
+    },
+  );
+  if (!updatedConfig) return;
+  const lines = describeChanges(changesBetween(current.content, updatedConfig.content), {
+    key,
+    isPlainData: holdsPlainData(updatedConfig),
+  }).map((line) => `  ${line}`);
+  out.object(updatedConfig, [
+    `Rolled back ${key} to version ${targetVersion}. It is now at version ${updatedConfig.version}.`,
+    ...lines,
+  ]);
+  if (project.parentId !== null)
+    out.message(
+      'Rolled-back values that came from the base project return with the next promotion, unless you change them there.',
+    );
+  await remindToPromote({ api, out }, project, [key]);
 }
 
 /** Rolls back to a point in time: configs created since then are deleted, and deleted ones are restored. */
@@ -201,6 +224,7 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
       `Incomplete: skipped ${formatCount(skippedKeys.size, 'config')}: ${[...skippedKeys].join(', ')}.`,
       `To list the versions that remain, run: cg history KEY${context.targetFlags}`,
     ]);
+  // The user has decided whether to halt the rollouts, either with a flag or at the prompt.
   const isDecided = options.haltRollouts !== undefined || process.stdin.isTTY === true;
   // An emergency rollback halts the rollouts of its configs, so list them again.
   if (isConfirmed && !isDecided && !opensChangeRequest(options))
@@ -212,8 +236,9 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
 const maxComparedVersions = 20;
 
 /**
- * Returns the previous version. If the last change returned to earlier content, that is the version it rejected, so
- * this fails. The operation alone cannot tell, because change requests and restorations store a rollback as an update.
+ * Returns the latest version whose content differs from the current one. Fails if the last change was itself a return
+ * to earlier content, because a second rollback would restore the version that the first one removed. The contents are
+ * compared too, because change requests and restorations store a rollback as an update.
  */
 async function choosePreviousVersion(
   context: Context,
@@ -226,11 +251,12 @@ async function choosePreviousVersion(
   const [rollout] =
     (await listActiveRollouts(context, project.id, key).catch(warnAboutFailedCheck(context, 'rollouts'))) ?? [];
   if (rollout) await risks.report([createCandidateRisk(rollout, targetFlags)]);
-  const isCurrent = ({ content = null, schemaId, contentRemoved }: Revision): boolean =>
+  const hasCurrentContent = ({ content = null, schemaId, contentRemoved }: Revision): boolean =>
     !contentRemoved &&
     isSameJsonValue(content, current.content) &&
     (!options.withSchema || schemaId === current.schemaId);
   const revisions = listRevisions(api, project, key, { pageSize: 20, content: true });
+  // Each call continues towards older versions from where the previous call stopped.
   const findNext = async (matches: (revision: Revision) => boolean): Promise<Revision | undefined> => {
     for (let next = await revisions.next(); !next.done; next = await revisions.next())
       if (next.value.version <= current.version && next.value.operation !== 'delete' && matches(next.value))
@@ -239,16 +265,20 @@ async function choosePreviousVersion(
   };
   // Some versions, such as most promotions, leave the content unchanged. The oldest of them made the last change.
   const unchanged: Revision[] = [];
-  const previous = await findNext((revision) => !(isCurrent(revision) && unchanged.push(revision)));
+  const previous = await findNext((revision) => {
+    if (!hasCurrentContent(revision)) return true;
+    unchanged.push(revision);
+    return false;
+  });
   if (!previous) return abortCommand('failed', `Cannot roll back ${key}: it has never had a different value.`);
   await requireContent(context, project, key, previous);
   const wasRollback = unchanged.at(-1)?.operation === 'rollback';
   const oldestCompared = wasRollback ? 1 : previous.version - maxComparedVersions;
-  const earlier = await findNext((revision) => isCurrent(revision) || revision.version <= oldestCompared);
-  const isRepeated = earlier !== undefined && isCurrent(earlier);
+  const earlier = await findNext((revision) => hasCurrentContent(revision) || revision.version <= oldestCompared);
+  const isRepeated = earlier !== undefined && hasCurrentContent(earlier);
   if (!wasRollback && !isRepeated) return previous.version;
 
-  const older = isRepeated && (await findNext((revision) => !isCurrent(revision) && !revision.contentRemoved));
+  const older = isRepeated && (await findNext((revision) => !hasCurrentContent(revision) && !revision.contentRemoved));
   return abortCommand('failed', [
     `Nothing was changed: the last change to ${key} returned to earlier content from version ${previous.version}, which this would restore.`,
     ...(older ? [`To go further back, run: cg rollback ${key} ${older.version}${targetFlags}`] : []),

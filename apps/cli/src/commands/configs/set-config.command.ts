@@ -184,6 +184,7 @@ async function setValue(context: Context, target: string, text: string | undefin
   );
 }
 
+/** A .env or .properties file cannot express secret references, so those of the current content are carried over. */
 function keepReferences(
   { out, targetFlags }: Context,
   input: InputValue,
@@ -303,6 +304,7 @@ const locatorOf = ({ locate }: InputValue, { tokens }: ConfigPath): Locator =>
   locate &&
   ((pointer) => {
     const path = tokensOf(pointer) ?? [];
+    // The file holds the value at `tokens`. The token `-` appends to a list, and so matches any index.
     const isInFile = tokens.every((token, depth) => token === path[depth] || token === '-');
     return isInFile && path.length > tokens.length ? locate(path.slice(tokens.length)) : undefined;
   });
@@ -319,7 +321,10 @@ interface Assignment {
   readonly advice: Advice;
 }
 
-/** Appending an entry that is already there temporarily extends it or makes it permanent, instead of adding a copy. */
+/**
+ * If the value is appended to a list (`/-`) that already has it as a temporary entry, points the assignment at that
+ * entry. The write then extends the entry or makes it permanent, instead of adding a copy.
+ */
 async function withTemporaryEntry(context: Context, assignment: Assignment, { at }: Options): Promise<Assignment> {
   const { project, current, configPath, value } = assignment;
   const listTokens = configPath.tokens.slice(0, -1);
@@ -348,6 +353,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   out.message(describeUnquotedJson(current.content, configPath, value));
   const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
   const isEqual = !changesSchema && isSameJsonValue(current.content, content);
+  // Republishing the same content resolves secret references that predate the project's first secret.
   const activatesReferences = isEqual && (await hasUnresolvedReferences(context, project, current));
   if (isEqual) requireActiveTemplate(current, options);
   const config = { projectId: project.id, key };
@@ -371,12 +377,13 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   };
   const keepsValue = isEqual && !activatesReferences;
 
+  // Setting the current value needs a write only to make a temporary value permanent, or to stop a schedule.
   if (keepsValue && !hasTime(options)) {
-    const isTakeover = patch !== undefined && (await takesOverTemporaryValue(context, current, patch));
+    const makesPermanent = patch !== undefined && (await takesOverTemporaryValue(context, current, patch));
     // An emergency patch stops the schedules of its paths even if it changes nothing.
     const mayStopSchedule = emergency !== undefined && (await findSchedules(context, config)).length > 0;
-    if (!patch || !(isTakeover || mayStopSchedule)) return reportUnchanged(context, project.id, current, options);
-    const title = shorten(isTakeover ? `Make ${target} permanent` : `Keep ${target}`, 200);
+    if (!patch || !(makesPermanent || mayStopSchedule)) return reportUnchanged(context, project.id, current, options);
+    const title = shorten(makesPermanent ? `Make ${target} permanent` : `Keep ${target}`, 200);
     const isApplied = await applyOneOrOpenRequest(
       context,
       options,
@@ -386,7 +393,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
     );
     if (!isApplied) return;
     const permanent = await requireConfig(api, project, key);
-    if (!isTakeover) return reportUnchanged(context, project.id, permanent, options);
+    if (!makesPermanent) return reportUnchanged(context, project.id, permanent, options);
     return out.object(permanent, `Made the temporary value of ${target} permanent (version ${permanent.version}).`);
   }
 

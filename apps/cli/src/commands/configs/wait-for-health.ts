@@ -60,8 +60,8 @@ export async function waitForHealth(
     const until = Math.max(Date.parse(health.until), lastBlockedAt + durationMs);
     await retryDuringOutage(context, () => requireCurrentUntil(context, target, until));
     const messages = apps.map(({ message }) => message);
-    const isMeasured = hasWorkedFor(durationMs, health, apps);
-    if (isMeasured && Date.now() >= lastBlockedAt + durationMs) {
+    const hasEnoughWork = hasWorkedFor(durationMs, health, apps);
+    if (hasEnoughWork && Date.now() >= lastBlockedAt + durationMs) {
       const summary = `No harm seen for ${durationMs / 1_000} s after ${label}.`;
       return context.out.message(hangingIndent([summary, ...messages.map(escapeControls), ...(await listRestarts())]));
     }
@@ -69,7 +69,7 @@ export async function waitForHealth(
       apps.length > 0
         ? [...new Set([health.message, ...messages])]
         : [`No app in ${project.name} has reported that it uses it.`];
-    if (!isMeasured && !canImprove(health)) {
+    if (!hasEnoughWork && !canImprove(health)) {
       if (!apps.some(isUnread)) cannotTell(target, reasons);
       const restarts = await listRestarts();
       // A pipeline may have restarted the instances just now, which starts another watch.
@@ -90,7 +90,10 @@ const restartAdvice = 'Only a restart tries the value. Restart one instance, and
 
 const isUnread = ({ reason }: AppHealth): boolean => reason === 'not-read';
 
-/** The work of an app that reads the config continuously says nothing about one that waits for a restart. */
+/**
+ * Whether the apps have worked with the change for this long without harm. Every app must have read the change, because
+ * the work of one app says nothing about another that waits for a restart.
+ */
 export const hasWorkedFor = (durationMs: number, health: Health, apps: readonly AppHealth[]): boolean =>
   health.healthyMs >= durationMs && apps.some(({ healthyMs }) => healthyMs >= durationMs) && !apps.some(isUnread);
 
@@ -105,7 +108,10 @@ function findLongDelay(
   return state === 'failing-before' && healthyMs === 0 ? { awaited: 'normal work', message } : undefined;
 }
 
-/** A changeset can span configs and environments, and work with the others says nothing about this one or its copies. */
+/**
+ * Returns the health of the apps that read this config, in its project or through a link. The changeset may also cover
+ * other configs and environments, whose apps say nothing about this one.
+ */
 async function fetchReaders(
   { api }: Context,
   { project, key, modIndex }: AwaitedVersion,
@@ -117,7 +123,10 @@ async function fetchReaders(
   );
 }
 
-/** A fix stays `failing-before`, but its measured time grows once the app has recovered. */
+/**
+ * Whether more waiting can add healthy time. A change to an app that was already failing keeps the state
+ * `failing-before`, but its healthy time grows once the app has recovered.
+ */
 const canImprove = ({ state, until }: Health): boolean =>
   state === 'watching' || (state === 'failing-before' && Date.now() < Date.parse(until) + reportDelayMs);
 
@@ -179,7 +188,7 @@ export function describeUndo(
   return `${reason} To set a value, run: cg secret set ${rotation.name}${targetFlags}`;
 }
 
-/** The server keeps measuring after a later version, which may have fixed this one. */
+/** Fails if a later version was published before `until`. The server keeps measuring, and would credit a fix to this one. */
 async function requireCurrentUntil({ api }: Context, target: AwaitedVersion, until: number): Promise<void> {
   let successor: Revision | undefined;
   for await (const revision of listRevisions(api, target.project, target.key, { pageSize: 10, content: false })) {

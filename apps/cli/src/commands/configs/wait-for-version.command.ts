@@ -1,3 +1,10 @@
+// `cg wait` polls the instances of a config in up to three steps:
+//
+// 1. `waitForDelivery` waits until no instance blocks the goal, for example by having an older version.
+// 2. `waitForRestartReports` waits a few more seconds, in which an instance may report that it needs a restart.
+// 3. With --healthy-for, `waitForHealth` watches the change, after which step 1 may be repeated.
+//
+// An instance that takes turns restarts only with the cluster's permission, so that few are down at the same time.
 import { setTimeout as wait } from 'node:timers/promises';
 import { type Command, Option } from 'commander';
 import { adviseOnBlockers, countInstances, formatApp, formatCount } from '@config-guardian/values';
@@ -33,7 +40,10 @@ interface Options {
 }
 
 interface WaitOptions extends Options {
-  /** An instance that has failed on a version, or needs a restart for it, has it delivered but does not use it. */
+  /**
+   * `delivered` means that every instance has received the version. `used` also requires that none has failed on the
+   * version or needs a restart for it.
+   */
   readonly goal: 'delivered' | 'used';
 }
 
@@ -41,7 +51,7 @@ interface Delivery {
   readonly instances: Instances;
   /** The last time that an instance was seen without the version. */
   readonly lastBlockedAt: number;
-  /** Restarts in turns can move it. */
+  /** When the wait times out. The default timeout is extended while restarts in turns make progress. */
   readonly deadline: number;
 }
 
@@ -92,7 +102,8 @@ async function waitForVersion(context: Context, key: string, options: Options): 
   const firstDeadline = Date.now() + options.timeout;
   const target = await retryDuringOutage(context, () => findTarget(context, key, options), options.timeout);
   const { project, label } = target;
-  // The health watch waits longer for restarts, and explains a failure better, so it comes before the check for both.
+  // With --healthy-for, the first wait is only for the delivery. The health watch waits longer for restarts and explains
+  // a failure better, so the goal `used` is checked after it.
   const goal = delivered || durationMs !== undefined ? 'delivered' : 'used';
   const { instances, lastBlockedAt, deadline } = await waitForInstances(
     context,
@@ -237,6 +248,7 @@ async function waitForRestartReports(
   { project, key, publishedAt }: AwaitedVersion,
   { instances, lastBlockedAt, deadline }: Delivery,
 ): Promise<Instances> {
+  // `publishedAt` is from the server's clock, which may be ahead of this one.
   const deliveredAt = Math.max(lastBlockedAt, Math.min(publishedAt, Date.now()));
   // A short timeout must not cut this off, or it would turn a needed restart into a success.
   const dueAt = deliveredAt + restartReportDelayMs;
@@ -379,7 +391,7 @@ async function fetchUnfinishedRollouts(api: Api, projectId: string, key: string)
   return Promise.all(unfinished.map(({ requestId }) => api.get<Rollout>(`/v1/rollouts/${requestId}`)));
 }
 
-/** Names the instances that had a halted change, and are missing from `connected` or have not recovered. */
+/** Names the holders (the instances that had the change of a halted rollout) that are disconnected or still failing. */
 function describeFormerHolders(rollout: Rollout, connected: readonly Instance[]): readonly string[] {
   const connectedNames = new Set(connected.map((item) => `${formatApp(item)}/${item.instance}`));
   const holders = rollout.apps.flatMap((app) => app.instances.map(({ instance }) => `${formatApp(app)}/${instance}`));

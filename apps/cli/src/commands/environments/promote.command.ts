@@ -1,3 +1,6 @@
+// `cg promote` copies values from a source, which is the base project or the --from environment, to an environment.
+// Whole configs go through the server's promotion API. For paths (`isByField`), `cg` builds the patches itself and sends
+// them as an ordinary changeset. A dry run always comes first, and supplies the warnings and the diffs.
 import { countInstances, pointerOf, shorten, textOf } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { ApiError } from '../../api/api-error';
@@ -83,11 +86,7 @@ export const promoteCommand = (): Command =>
         const { from, note, dryRun, emergency, confirm, mergeText, keepConflicts } = options;
         const paths = keys.map(parseConfigPath);
         const isByField = keys.some((key) => key.includes('#'));
-        const mergesText = mergeText !== false;
-        if (keepConflicts && !mergesText)
-          abortCommand('failed', '--keep-conflicts merges texts, so omit --no-merge-text.');
-        if (isByField && (options.include || mergeText || keepConflicts || !keys.every((key) => key.includes('#'))))
-          abortCommand('failed', 'Paths cannot be mixed with keys, --include or merging of texts. Run two commands.');
+        requireCompatibleSelection(keys, isByField, options);
         const include = options.include
           ?.map(parseConfigPath)
           .map(({ key, tokens }) => ({ key, pointer: pointerOf(tokens) }));
@@ -98,6 +97,7 @@ export const promoteCommand = (): Command =>
             'failed',
             '--include changes three projects, but a rollout is for one. Name the path without --include, or omit --stages for a new config.',
           );
+
         const baseProject = await findBaseProject(context);
         const environment = await findEnvironment(api, baseProject, name);
         const source = from === undefined ? undefined : await findEnvironment(api, baseProject, from);
@@ -110,6 +110,7 @@ export const promoteCommand = (): Command =>
         const fields = isByField ? await planFields(context, sides, paths, options) : undefined;
         // The server gets fields as an ordinary patch, so it cannot know that the source already stores their values.
         if (fields) risks.dismiss('plain-password');
+
         const selection = { from: source?.id, ...(keys.length > 0 && { keys }), include, mergeText, keepConflicts };
         const title = `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? baseProject.name)} to ${name}`;
         const send = async (intent: object, query: Query = {}): Promise<Promotion> => {
@@ -128,17 +129,20 @@ export const promoteCommand = (): Command =>
         const buildDraft = (): RequestDraft => ({ title, note, ...changes });
         const projectArgument = quoteForShell(`${baseProject.name}/${name}`);
         const pending = await listPendingIfPossible(context, environment.id);
-        // Warnings must precede the write, and a change request does not report what it leaves out.
-        const previewing = send({ note, ...toDryRunFields(options) });
-        const subject = 'affected change requests';
-        const onFailedPreview = warnAboutFailedCheck(context, subject);
-        const preview = await previewing.catch((error: unknown) => {
+
+        // The dry run comes first, because warnings must precede the write, and a change request does not report what it
+        // leaves out. Its promise is awaited again below: as the result of --dry-run, and to report its failure.
+        const dryRunResponse = send({ note, ...toDryRunFields(options) });
+        const onFailedPreview = warnAboutFailedCheck(context, 'affected change requests');
+        const preview = await dryRunResponse.catch((error: unknown) => {
           // A preview does more work than the promotion, so it can fail where the promotion, with its own checks, succeeds.
           if (!(error instanceof ApiError)) throw error;
         });
         if (preview) warnAboutAffectedRequests(context, itemsOf(preview));
         await risks.review([...(fields?.risks ?? []), ...(preview ? findingsOf(preview) : [])]);
         requireOneRollout(options, (preview?.changesets.length ?? 0) > 1);
+
+        // Resolves with undefined if the changes went into a change request.
         const submit = async (): Promise<Promotion | undefined> => {
           if (!options.stages || !preview?.changesets.length)
             return applyOrOpenRequest(context, options, buildDraft, promote);
@@ -146,19 +150,22 @@ export const promoteCommand = (): Command =>
           await promoteInPhases(context, environment, itemsOf(preview), buildDraft(), options);
           return undefined;
         };
-        const promotion = await (dryRun ? previewing : submit()).catch((error: unknown) => {
+        const promotion = await (dryRun ? dryRunResponse : submit()).catch((error: unknown) => {
           if (!(error instanceof ApiError)) throw error;
           error.advice = missingSecretHints(error.errors, ` -p ${projectArgument}`);
-          if (error.code !== 'request-not-ready' || preview?.changesets.length !== 0) throw error;
+          // The server rejects a change request without changes. The preview then explains why there are none.
+          const isEmptyRequest = error.code === 'request-not-ready' && preview?.changesets.length === 0;
+          if (!isEmptyRequest) throw error;
         });
         // A rejected preview is reported only now, because the promotion usually fails with the same error.
-        await previewing.catch(onFailedPreview);
-        const report = async (result: Promotion): Promise<void> => {
+        await dryRunResponse.catch(onFailedPreview);
+
+        const reportOmissions = async (result: Promotion): Promise<void> => {
           if (!fields) await reportTargetOverrides(context, sides, keys, result, itemsOf(result));
           reportUnpromoted(context, result, names);
           if (result.changesets.length === 0) reportRunningChanges(context, pending);
         };
-        if (!promotion) return preview && report(preview);
+        if (!promotion) return preview && reportOmissions(preview);
         const items = itemsOf(promotion);
         const labels = new Map([baseProject, source].map((other) => [other?.id, `  (${other?.name})`]));
         out.object(
@@ -167,7 +174,7 @@ export const promoteCommand = (): Command =>
             describeItem(item, labels.get(item.projectId)),
           ),
         );
-        await report(promotion);
+        await reportOmissions(promotion);
         if (preview && !dryRun) await reportStoppedSchedules(context, itemsOf(preview));
         requireValid(items, projectArgument);
         if (dryRun) await requirePossible(context, { projectId: environment.id, items, previews: items }, options);
@@ -189,6 +196,14 @@ export const promoteCommand = (): Command =>
           );
       }),
     );
+
+function requireCompatibleSelection(keys: readonly string[], isByField: boolean, options: Options): void {
+  const { include, mergeText, keepConflicts } = options;
+  const mergesText = mergeText !== false;
+  if (keepConflicts && !mergesText) abortCommand('failed', '--keep-conflicts merges texts, so omit --no-merge-text.');
+  if (isByField && (include || mergeText || keepConflicts || !keys.every((key) => key.includes('#'))))
+    abortCommand('failed', 'Paths cannot be mixed with keys, --include or merging of texts. Run two commands.');
+}
 
 const itemsOf = ({ changesets }: Promotion): readonly PromotedItem[] =>
   changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items);

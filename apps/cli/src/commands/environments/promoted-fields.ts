@@ -25,7 +25,7 @@ export interface Sides {
   readonly target: Project;
 }
 
-/** Compares one config, or all that differ. */
+/** Compares one config, or all that differ. In the result, `left` is the target and `right` is the source. */
 export function compareFields(
   { api }: Context,
   { source, target }: Sides,
@@ -47,14 +47,15 @@ export async function planFields(
   const risks: Finding[] = [];
   for (const key of new Set(paths.map((path) => path.key))) {
     const [config] = await compareFields(context, sides, key);
-    const { left, right, fields = [], omittedFields } = config ?? {};
-    if (left?.source) abortCommand('failed', describeLink(key, left.source));
-    if (right?.source && !left)
-      abortCommand('failed', `${describeLink(key, right.source)} Link it in ${target.name} too.`);
-    if (!left && right && source.parentId !== null && right.baseVersion === undefined)
+    const { left: inTarget, right: inSource, fields = [], omittedFields } = config ?? {};
+    // A config's `source` field means that it is linked to another project.
+    if (inTarget?.source) abortCommand('failed', describeLink(key, inTarget.source));
+    if (inSource?.source && !inTarget)
+      abortCommand('failed', `${describeLink(key, inSource.source)} Link it in ${target.name} too.`);
+    if (!inTarget && inSource && source.parentId !== null && inSource.baseVersion === undefined)
       abortCommand('failed', `${key} was created in ${source.name}. Instead of the path, use: ${key} --include ${key}`);
-    if (!left || !right)
-      abortCommand('failed', `${(right ? target : source).name} has no config "${key}". Promote the whole config.`);
+    if (!inTarget || !inSource)
+      abortCommand('failed', `${(inSource ? target : source).name} has no config "${key}". Promote the whole config.`);
     if (omittedFields) abortCommand('failed', `${key} has too many differences to list. Copy the value with cg set.`);
     const namedPaths = paths.filter((each) => each.key === key);
     const chosen = new Set<Field>();
@@ -74,7 +75,7 @@ export async function planFields(
     for (const field of chosen) risks.push(...reviewField(context, sides, key, field, named.includes(field.pointer)));
     risks.push(...(await findRemainingExpiries(context, target, { key, named, differing: [...chosen] })));
     if (chosen.size > 0)
-      items.push(toPromotionItem({ projectId: target.id, key, expectedVersion: left.version }, [...chosen]));
+      items.push(toPromotionItem({ projectId: target.id, key, expectedVersion: inTarget.version }, [...chosen]));
   }
   return { items, risks };
 }

@@ -14,7 +14,11 @@ import {
 import { compareFields, type Sides } from './promoted-fields';
 import type { Finding } from '../shared/risky-changes';
 
-/** `kept` lists the overrides that survive the promotion, and `ended` lists those that it removes. */
+/**
+ * `kept` lists the target's overrides that survive the promotion, and `ended` those that the promotion removes.
+ * `leftBehind` lists the source's overrides, which are not promoted. `skipped` lists the configs that hold a temporary
+ * value, and `unmerged` the texts whose changes were not merged.
+ */
 export type Promotion = WithOptional<
   ApiSchemas['PromotionDto'],
   'skipped' | 'unmerged' | 'older' | 'leftBehind' | 'isSourceEmpty'
@@ -60,9 +64,11 @@ export async function reportTargetOverrides(
     if (keys.length > 0 && !keys.includes(key)) return [];
     if (omittedFields) context.out.message(`Warning: ${key} has too many differences to list all its overrides.`);
     const reported = [...kept, ...ended].filter((override) => override.key === key);
-    // After a preview, the comparison still has the text from before the merge.
+    // A text config has one field, the whole content. After a dry run, the comparison still has the target's text from
+    // before the merge, so the merged text comes from the dry run's item. If it equals the source's, no override remains.
     const item = items.find((each) => each.projectId === target.id && each.key === key);
-    const merge = fields[0]?.pointer === '' && textOf(fields[0].before) !== undefined ? item?.changes?.[0] : undefined;
+    const isTextConfig = fields[0]?.pointer === '' && textOf(fields[0].before) !== undefined;
+    const merge = isTextConfig ? item?.changes?.[0] : undefined;
     if (merge && textOf(merge.after) === textOf(fields[0]?.after)) return [];
     const merged = merge && { value: merge.after, isCut: merge.isCut };
     return fields

@@ -41,7 +41,10 @@ const documentName = /^(?:data|config|configuration|settings)$/i;
 
 export const isMultiline = (text: string): boolean => text.trim().includes('\n');
 
-/** Returns undefined for a plain value. An entry keeps its `earlier` form, and the import fails if it cannot. */
+/**
+ * Decides whether an entry is imported as a document with fields, or as text. Returns undefined for a plain value.
+ * `earlier` is the entry's form in the last import. The entry keeps that form, and the import fails if it cannot.
+ */
 export function recognizeDocument(
   source: string,
   text: string,
@@ -56,10 +59,11 @@ export function recognizeDocument(
   if (earlier !== undefined && earlier !== 'text') {
     const kept = (form ?? earlier) === earlier ? convert(earlier, text, isNamed) : `it now looks like ${form}`;
     if (typeof kept === 'object') return kept;
+    // `kept` is now the reason for the failure, or undefined if the text has no fields.
     const line = locateSyntaxError(earlier, text);
     return rejectFormChange(source, earlier, `${kept ?? describeUnreadable(earlier)}${line ? ` (line ${line})` : ''}`);
   }
-  // A client may use one line of JSON as a string, for example in a header.
+  // A single line is a document only if its name says so. A client may use a line of JSON as a string, as in a header.
   const result = form && (isNamed || isMultiline(text)) ? convert(form, text, isNamed) : undefined;
   if (result === undefined) {
     if (isMultiline(text)) return asText(text, describeUnreadable(form));

@@ -1,4 +1,6 @@
 // Carries the secrets of an edited file over to a forced import, so that passwords do not return to the folder.
+// `source` is the newly imported content, with plain values. `local` is the user's edited file, which may have secret
+// references and templates in their place.
 import {
   appendToken,
   findPlainReplacements,
@@ -71,11 +73,12 @@ export function hasNewValues(source: MaybeJson, local: MaybeJson): boolean {
   if (source === undefined || isSecretOrTemplate(source)) return false;
   if (isJsonArray(source) || isJsonObject(source))
     return Object.keys(source).some((token) => hasNewValues(valueAt(source, [token]), valueAt(local ?? null, [token])));
-  return !matches(local, source);
+  return !resolvesTo(local, source);
 }
 
 const hasSecrets = (value: JsonValue): boolean => !findSecretReferences(value).next().done;
 
+/** Returns `source` with the secrets of `local`. Adds to `conflicts` each secret whose position is unclear. */
 function combine(source: JsonValue, local: MaybeJson, pointer: string, conflicts: string[]): JsonValue {
   if (local === undefined || !hasSecrets(local)) return source;
   if (isJsonArray(source))
@@ -114,19 +117,20 @@ function combineItems(
   local: readonly JsonValue[],
   onConflict: (localIndex: number) => void,
 ): readonly JsonValue[] {
-  if (matches(local, source)) return local;
-  const candidates = [...source.entries()];
+  if (resolvesTo(local, source)) return local;
+  const unmatched = [...source.entries()];
   const edited: (readonly [number, JsonValue])[] = [];
   for (const [index, item] of local.entries()) {
-    const unchanged = candidates.findIndex(([, candidate]) => isSameJsonValue(item, candidate));
-    if (unchanged >= 0) candidates.splice(unchanged, 1);
+    const unchanged = unmatched.findIndex(([, sourceItem]) => isSameJsonValue(item, sourceItem));
+    if (unchanged >= 0) unmatched.splice(unchanged, 1);
     else if (hasSecrets(item)) edited.push([index, item]);
   }
   const result = [...source];
   for (const [index, item] of edited) {
-    const [position, ...others] = candidates.flatMap(([at, candidate]) => (matches(item, candidate) ? at : []));
-    if (position !== undefined && others.length === 0 && result[position] === source[position]) result[position] = item;
-    else if (candidates.some(([, candidate]) => findPlainReplacements(item, candidate).length > 0)) onConflict(index);
+    const [position, ...others] = unmatched.flatMap(([at, sourceItem]) => (resolvesTo(item, sourceItem) ? at : []));
+    const isOnlyMatch = position !== undefined && others.length === 0;
+    if (isOnlyMatch && result[position] === source[position]) result[position] = item;
+    else if (unmatched.some(([, sourceItem]) => findPlainReplacements(item, sourceItem).length > 0)) onConflict(index);
   }
   return result;
 }
@@ -135,12 +139,12 @@ function combineItems(
 const secretPattern = String.raw`(?!-----BEGIN [A-Z ]*-----\r?\n).*`;
 
 /** Whether `local` resolves to `source` for some values of its secrets. */
-function matches(local: MaybeJson, source: MaybeJson): boolean {
+function resolvesTo(local: MaybeJson, source: MaybeJson): boolean {
   if (local === undefined || source === undefined) return false;
   if (isJsonArray(source) || isJsonObject(source)) {
     if (!(isJsonArray(source) ? isJsonArray(local) : isJsonObject(local))) return false;
     const tokens = new Set([...Object.keys(source), ...Object.keys(local ?? {})]);
-    return [...tokens].every((token) => matches(valueAt(local, [token]), valueAt(source, [token])));
+    return [...tokens].every((token) => resolvesTo(valueAt(local, [token]), valueAt(source, [token])));
   }
   const template = templateText(local);
   if (template === undefined) return isSecretOrTemplate(local) || isSameJsonValue(local, source);

@@ -37,17 +37,23 @@ export const checksumOf = (bytes: Buffer | undefined): string | undefined =>
 
 export const readIfExists = (path: string): Buffer | undefined => (existsSync(path) ? readFileSync(path) : undefined);
 
+/**
+ * Compares three states of each file: `current` on disk, `next` from this import, and the checksum that the last import
+ * recorded. An unedited file is replaced. An edited one is kept if its source is unchanged, and is merged otherwise.
+ * With `force`, it is backed up and replaced, except for its secrets. Any conflict fails before the first write.
+ */
 export function writeFolder(directory: string, folder: FolderFiles, force: boolean): FolderChanges {
   const { files, configFiles, command } = folder;
-  const previous = readChecksums(directory);
-  const names = [...new Set([...files.keys(), ...previous.keys()])];
+  const lastChecksums = readChecksums(directory);
+  const names = [...new Set([...files.keys(), ...lastChecksums.keys()])];
   if (existsSync(directory)) requireUsable(directory, [...names, checksumsName], configFiles);
   if (!force) requireSameCommand(directory, command);
   const originals = readOriginals(directory);
+  /** The new content of each file that changes. Undefined removes the file. */
   const changed = new Map<string, Buffer | undefined>();
   const [kept, merged, replaced, conflicts]: [string[], string[], string[], string[]] = [[], [], [], []];
   const keptSecrets: FolderChanges['keptSecrets'][number][] = [];
-  const take = (file: string, outcome: MergeOutcome): void => {
+  const recordOutcome = (file: string, outcome: MergeOutcome): void => {
     if ('conflicts' in outcome) return void conflicts.push(describeConflict(join(directory, file), outcome.conflicts));
     changed.set(file, outcome.bytes);
     keptSecrets.push(...outcome.secrets.map((secret) => ({ file, ...secret })));
@@ -55,27 +61,28 @@ export function writeFolder(directory: string, folder: FolderFiles, force: boole
   const templates = findLocalTemplates(directory, folder);
   for (const name of names) {
     const path = join(directory, name);
-    const [current, next, last] = [readIfExists(path), files.get(name), previous.get(name)];
+    const [current, next, lastChecksum] = [readIfExists(path), files.get(name), lastChecksums.get(name)];
     const currentChecksums = checksumsOfCheckout(name, current);
     if (currentChecksums.includes(checksumOf(next))) continue;
-    const isEdited = !currentChecksums.includes(last);
-    if (isEdited && checksumOf(next) === last && !force) kept.push(name);
+    const isEdited = !currentChecksums.includes(lastChecksum);
+    if (isEdited && checksumOf(next) === lastChecksum && !force) kept.push(name);
     else if (!isEdited || !current) changed.set(name, next);
     else if (force) {
       replaced.push(path);
-      const moved = findMovedSecrets(directory, folder, templates, name, originals.get(last));
-      if (moved.length > 0) take(name, { conflicts: moved.filter((pointer) => pointer !== '') });
-      else if (next) take(name, keepSecrets(formatOf(name, folder), current, next, templates.has(name)));
+      const moved = findMovedSecrets(directory, folder, templates, name, originals.get(lastChecksum));
+      if (moved.length > 0) recordOutcome(name, { conflicts: moved.filter((pointer) => pointer !== '') });
+      else if (next) recordOutcome(name, keepSecrets(formatOf(name, folder), current, next, templates.has(name)));
       else changed.set(name, undefined);
     } else {
-      const base = originals.get(last);
+      const base = originals.get(lastChecksum);
       merged.push(name);
-      take(name, base && next ? mergeEdits(formatOf(name, folder), base, current, next) : { conflicts: [] });
+      recordOutcome(name, base && next ? mergeEdits(formatOf(name, folder), base, current, next) : { conflicts: [] });
     }
   }
   if (conflicts.length > 0) abortCommand('differs', [...conflicts, describeRemedy(directory, force)]);
   const keptTemplates = new Set(keptSecrets.map(({ file }) => file).filter((file) => templates.has(file)));
   if (keptTemplates.size > 0) changed.set(mappingsFileName, renderMappings(folder, keptTemplates));
+
   const entries = [...files].map(([name, bytes]) => ({ name, bytes, checksum: checksumOf(bytes) ?? '' }));
   const checksums = `# ${command}\n${entries.map(({ name, checksum }) => `${checksum}  ${name}\n`).join('')}`;
   const texts = JSON.stringify(entries.map(({ bytes }) => bytes.toString()));
@@ -220,16 +227,16 @@ function setFile(path: string, bytes: Buffer | undefined, mode?: number): void {
 
 /** Restores the given files if `write` fails, and removes the folders that it created. */
 function withRollback(directory: string, names: readonly string[], write: () => void): void {
-  const originals = names.map((name) => join(directory, name)).map((path) => [path, readIfExists(path)] as const);
+  const backups = names.map((name) => join(directory, name)).map((path) => [path, readIfExists(path)] as const);
   const newFolders = new Set<string>();
-  for (const [path] of originals)
+  for (const [path] of backups)
     for (let folder = dirname(path); !existsSync(folder); folder = dirname(folder)) newFolders.add(folder);
   try {
     write();
   } catch (error) {
     // Removing files first frees the space that restoring others needs on a full disk.
-    for (const [path, bytes] of originals) if (!bytes) setFile(path, undefined);
-    for (const [path, bytes] of originals) setFile(path, bytes);
+    for (const [path, bytes] of backups) if (!bytes) setFile(path, undefined);
+    for (const [path, bytes] of backups) setFile(path, bytes);
     for (const folder of [...newFolders].sort((a, b) => b.length - a.length)) if (existsSync(folder)) rmdirSync(folder);
     throw error;
   }

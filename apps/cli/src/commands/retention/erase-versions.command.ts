@@ -61,7 +61,8 @@ export const eraseCommand = (): Command =>
           if (dryRun) return out.object(preview, describe(preview));
           await requireConfirmation('Erase permanently?', describe(preview));
         }
-        // Only a dry run accepts the value, so its findings replace those of the erasure.
+        // Only a dry run accepts the value of --find. With that flag, the report is therefore that of a dry run just before
+        // the erasure.
         const findings = find && { ...(await search()), dryRun: false };
         const result = await api.change<Erasure>('POST', path, { versions });
         const erasure = findings ?? result;
@@ -88,7 +89,9 @@ function describeCopy(copy: Copy): string {
   const name = requestId === null ? `version ${version}` : `change request ${shortId({ id: requestId })}`;
   if (copy.returnsOnExpiry) return `${projectLabelOf(copy)}: ${name} publishes one of the values again when it expires`;
   const kind = match === 'content' ? 'the same content' : 'one of the values';
-  return `${projectLabelOf(copy)}: ${commentId ? `comment ${commentId} on ` : ''}${name} has ${kind}${isCurrent && copy.projectName !== null ? ', and services can still read it' : ''}`;
+  const location = commentId ? `comment ${commentId} on ${name}` : name;
+  const isServed = isCurrent && copy.projectName !== null;
+  return `${projectLabelOf(copy)}: ${location} has ${kind}${isServed ? ', and services can still read it' : ''}`;
 }
 
 function describeCopies({ remainingCopies: copies, dryRun }: Erasure, key: string, profileFlag: string): string[] {

@@ -54,12 +54,13 @@ export async function requirePossible(
   const { stages, check: checks, ignore, requireWork, unstaged, at, detach, emergency } = options;
   const phases = toPhases(change.items);
   const resumed = stages && (await findResumable(context, change, options));
+  // The rollouts of these change requests are no obstacle, because this run resumes or replaces them.
   const ownIds = [resumed?.id, ...(change.replacedIds ?? [])];
   const startsNow = at === undefined && (stages !== undefined || !opensChangeRequest(options));
   for (const error of change.previews.flatMap(({ errors = [] }) => errors)) {
-    const isBlocked = error.rolloutId !== undefined && startsNow && !ownIds.includes(error.rolloutId);
-    if (isBlocked || (error.keyword === 'stages-required' && !stages) || emergency !== undefined)
-      abortCommand('failed', errorMessage(error));
+    const isBlockedByOtherRollout = error.rolloutId !== undefined && startsNow && !ownIds.includes(error.rolloutId);
+    const lacksStages = error.keyword === 'stages-required' && !stages;
+    if (isBlockedByOtherRollout || lacksStages || emergency !== undefined) abortCommand('failed', errorMessage(error));
   }
   if (!stages) return;
   if (phases.length > 1 && (detach || at !== undefined))
@@ -93,12 +94,13 @@ async function findResumable(
   options: ChangeOptions,
 ): Promise<ChangeRequestDetails | undefined> {
   const operation = toPhases(items)[0]?.operation;
-  const fits = (request: ChangeRequestDetails): boolean =>
+  const fitsFirstPhase = (request: ChangeRequestDetails): boolean =>
     request.items.every((item) => item.operation === operation) &&
     (operation === 'update' ? hasRequestedStages(request, options) : request.publishOnApproval);
-  if (commitRequest && fits(commitRequest)) return commitRequest;
+  if (commitRequest && fitsFirstPhase(commitRequest)) return commitRequest;
   const requested = previews.filter((item) => item.operation === operation);
   const isDiffCut = requested.some(({ changes }) => changes?.some(({ isCut }) => isCut));
+  // Any other change request is recognized by its diff, which must therefore be complete.
   if (options.at !== undefined || isDiffCut) return undefined;
   const diffOf = (list: readonly Preview[]) => list.map(({ key, changes, schema }) => [key, changes, schema?.id]);
   for (const { id } of requested[0]?.affectedRequests ?? []) {
@@ -106,7 +108,7 @@ async function findResumable(
     const { actions, isBehind, rollout, publishAt, until, publishOnApproval } = request;
     if (!actions.includes('edit') || isBehind || rollout?.state === 'halted') continue;
     if (publishAt !== null || until !== null || (options.publishOnApproval && !publishOnApproval)) continue;
-    if (fits(request) && isDeepStrictEqual(diffOf(request.items), diffOf(requested))) return request;
+    if (fitsFirstPhase(request) && isDeepStrictEqual(diffOf(request.items), diffOf(requested))) return request;
   }
   return undefined;
 }
@@ -127,7 +129,7 @@ export async function publishInPhases(
   const { stages: _stages, ...unstagedOptions } = { ...options, publishOnApproval: true as const };
   let lastRequest: ChangeRequestDetails | undefined;
   for (const [position, phase] of phases.entries()) {
-    const rest = describeRest(phases, position);
+    const rest = describePhaseProgress(phases, position);
     const exitNotice = phases.length === 1 ? [] : [...rest, 'The next run continues from there.'];
     const isRollout = phase.operation === 'update';
     if (phase.operation === 'delete' && position > 0) context.risks.settleDeletions();
@@ -145,7 +147,7 @@ export async function publishInPhases(
   if (lastRequest && phases.every(({ operation }) => operation !== 'update')) out.object(lastRequest, '');
 }
 
-const describeRest = (phases: readonly Phase[], position: number): readonly string[] => [
+const describePhaseProgress = (phases: readonly Phase[], position: number): readonly string[] => [
   ...(position > 0 ? [`Already published: ${describePhases(phases.slice(0, position))}.`] : []),
   `Not published: ${describePhases(phases.slice(position))}.`,
 ];

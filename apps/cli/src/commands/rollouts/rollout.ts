@@ -27,9 +27,11 @@ export function describeStage({ stages }: RolloutSummary, stage: number): string
 export const describeCurrentStage = (rollout: Rollout): string =>
   `${describeStage(rollout, rollout.stage)}, at least until ${formatTime(rollout.stageEndsAt)}`;
 
+/** A holder is an instance that has the rollout's change. */
 export const describeHolderCounts = ({ apps }: Rollout): string =>
   listNames(apps.map((app) => `${formatApp(app)} ${app.holders} of ${app.total}`));
 
+/** A bystander is an instance that cannot take part in the rollout. */
 export function describeBystanders({ bystanders, bystanderCount }: Rollout): readonly string[] {
   if (bystanderCount === 0) return [];
   const names = bystanders.map((bystander) => `${formatApp(bystander)}/${bystander.instance}`);
@@ -48,9 +50,9 @@ const describeHolders = ({ apps }: Rollout): readonly string[] =>
     const listed = instances.filter(({ state }) => state !== 'value');
     const groups = ['rejected', 'silent', 'candidate', 'healthy', 'former'].flatMap((state) => {
       const names = listed.filter((holder) => holder.state === state).map(({ instance }) => instance);
-      return names.length === 0
-        ? []
-        : `${listNames(names)}${state === 'former' ? '' : ` (${stateLabels[state] ?? state})`}`;
+      if (names.length === 0) return [];
+      const label = state === 'former' ? '' : ` (${stateLabels[state] ?? state})`;
+      return `${listNames(names)}${label}`;
     });
     if (holders > listed.length) groups.push(`${holders - listed.length} more`);
     return groups.length === 0 ? [] : `  ${formatApp(app)}: ${groups.join('; ')}`;

@@ -26,7 +26,7 @@ type ConfigChange = Change & Pick<DiffOptions, 'key'>;
 /**
  * Formats one line per changed value (`/port 8080 → 9090`), and a unified diff for multiline text. With `isComplete`,
  * only the unchanged parts of a value are truncated. With `isPlainData`, `$template` is an ordinary field. Plain
- * passwords are masked. `key` decides whether a whole content is one.
+ * passwords are masked. If the whole content is a single value, `key` decides whether it counts as a password.
  */
 export const describeChanges = (
   changes: readonly Change[],
@@ -101,7 +101,8 @@ function describeHunks(
   remark: string,
   isPlainData = false,
 ): readonly string[] {
-  // A change between two templates is one of their only field. Added or removed, that field is part of other data.
+  // A change between two templates has the pointer of their `$template` field, and is shown at the template instead. If
+  // that field was added or removed, which gives a remark, it is part of other data and stays in the pointer.
   const pointer = remark === '' && !isPlainData ? changedPointer.replace(/\/\$template$/, '') : changedPointer;
   const heading = [pointer, pointer === changedPointer ? remark : '(template)'].filter((part) => part !== '').join(' ');
   const lines = hunks.flatMap(describeHunk);

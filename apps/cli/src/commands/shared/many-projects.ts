@@ -106,11 +106,14 @@ export async function changeSettings<Settings extends object>(
   else await requireConfirmation(`Change ${formatCount(differences.size, 'project')}?`, preview);
 
   const refusals = await writeUntilStuck([...differences.keys()], (project) => change.write(project, mode));
-  const isLeft = (project: Project): boolean => refusals.has(project) || skipped.has(project);
+  const resultOf = (project: Project): string => {
+    if (refusals.has(project) || skipped.has(project)) return 'refused';
+    return differences.has(project) ? 'changed' : 'unchanged';
+  };
   const results = projects.map((project) => ({
     projectId: project.id,
     project: labelOf(project),
-    result: isLeft(project) ? 'refused' : differences.has(project) ? 'changed' : 'unchanged',
+    result: resultOf(project),
   }));
   out.object(results, `Changed ${formatCount(differences.size - refusals.size, 'project')}.`);
   const leftCount = refusals.size + skipped.size;
@@ -122,7 +125,7 @@ export async function changeSettings<Settings extends object>(
     ]);
 }
 
-/** Asks the server, which has the rule. Any other refusal is reported by the write, and may depend on its order. */
+/** Asks the server in a dry run. Other errors are left to the real write, because they may depend on the order of writes. */
 async function wouldWeaken<Settings extends object>(
   project: Project,
   { write }: SettingsChange<Settings>,
@@ -137,8 +140,9 @@ async function wouldWeaken<Settings extends object>(
 }
 
 /**
- * A pattern without a slash misses the productions of its projects. One that selects only productions is meant to cover
- * them all, but can miss a sibling such as `prod-eu`.
+ * Names the production environments that the pattern probably should have matched. A pattern without a slash matches
+ * base projects, but not their environments. A pattern that matches only production environments is meant to cover all
+ * of them, but can miss one with another name, such as `prod-eu`.
  */
 function describeMissedProductions(matches: readonly Project[], visible: readonly Project[]): readonly string[] {
   const isProduction = ({ parentId, name }: Project): boolean => Boolean(parentId) && isProductionName(name);
@@ -170,8 +174,9 @@ async function describeDifference<Settings extends object>(
 }
 
 /**
- * An owner must stay as protected as its consumers, so links impose an order. Retrying the refused projects while any
- * succeeds finds it. Returns the reason for each project that is left.
+ * A project that shares a config must stay as protected as the projects that link it, so the server accepts the writes
+ * only in a certain order. This finds that order by retrying the rejected projects as long as any write succeeds.
+ * Returns the reason for each project that is left.
  */
 async function writeUntilStuck(
   projects: readonly Project[],

@@ -99,12 +99,13 @@ function takeNew(findings: readonly Finding[], seen: Set<string>): readonly Find
 
 /** Shows and settles the risks of one run of a command. */
 export class Risks {
+  // These two hold the IDs of findings (see `takeNew`), so that each is printed once and asked about once.
   readonly #shown = new Set<string>();
   readonly #reviewed = new Set<string>();
   /** The codes of the risks that were found and accepted. */
   readonly #accepted = new Set<string>();
   readonly #dismissed = new Set<string>();
-  /** A dry run shows its diff before it fails. */
+  /** The codes that would stop the real run. `finishDryRun` fails on them, after the command has shown its diff. */
   readonly #refusedInDryRun = new Set<string>();
   readonly #isStrict: boolean;
   #hasFailedCheck = false;
@@ -129,8 +130,9 @@ export class Risks {
   }
 
   /**
-   * Makes the review of a whole change final for its deletions. Its earlier steps make instances report their health,
-   * so the server can no longer ask them what they read, and would refuse the last step.
+   * For a change in several steps: accepts `deletes-followed-config` from now on, unless a check has failed. The review
+   * of the whole change has already covered the deletions. The server could not repeat that check for the last step,
+   * and would reject it: the earlier steps make instances report their health, so it cannot ask them what they read.
    */
   settleDeletions(): void {
     if (!this.#hasFailedCheck) this.dismiss('deletes-followed-config');
@@ -171,7 +173,8 @@ export class Risks {
       } catch (error) {
         if (!(error instanceof ApiError) || error.code !== 'risky-change') throw error;
         await this.review(withAdvice(error.warnings, advice));
-        if (this.#toQuery().accept === query.accept) throw error;
+        const hasAcceptedMore = this.#toQuery().accept !== query.accept;
+        if (!hasAcceptedMore) throw error;
       }
     }
   }

@@ -116,12 +116,12 @@ function isCircular(type: Type, name: TypeName, seen = new Set<TypeName>()): boo
 }
 
 function toTypeIdentifier(preferredName: string): string {
-  const commentText = preferredName
+  const words = preferredName
     .normalize('NFKD')
     .replaceAll(/\p{M}/gu, '')
     .split(/[^A-Za-z0-9]+/)
     .filter((word) => word !== '');
-  const name = commentText.map((word) => word.slice(0, 1).toUpperCase() + word.slice(1)).join('');
+  const name = words.map((word) => word.slice(0, 1).toUpperCase() + word.slice(1)).join('');
   return /^[A-Z]/.test(name) ? name : `Schema${name}`;
 }
 

@@ -54,7 +54,7 @@ export class TypeReader {
   readonly #typeNamesBySchema = new Map<unknown, Map<number, TypeName>>();
   readonly #kindSetBySchema = new Map<unknown, number>();
 
-  constructor(private readonly documents: SchemaRegistry) {}
+  constructor(private readonly registry: SchemaRegistry) {}
 
   /** Returns a named type for the schema, shared by all references to it. */
   declare(location: SchemaLocation, allowedKinds = allKinds): Type {
@@ -94,7 +94,7 @@ export class TypeReader {
     // Convert each kind separately, because an intersection of unions would include impossible combinations, such as
     // an object that is also a string.
     if (!kind || otherKinds.length > 0)
-      return union(kindsIn(kindSet).map((item) => this.read(location, kindBits[item])));
+      return union(kindsIn(kindSet).map((eachKind) => this.read(location, kindBits[eachKind])));
     const constraints = [this.#readOwnKeywords(schema, kindSet, draft), ...conditions].filter(
       (type) => type !== widestTypeByKind[kind],
     );
@@ -104,7 +104,7 @@ export class TypeReader {
   #readReference(schema: JsonObject, draft: string, kindSet: number): Type | undefined {
     const keyword = referenceKeywords.find((name) => Object.hasOwn(schema, name));
     if (!keyword) return undefined;
-    const target = this.documents.resolveReference(schema, keyword, draft);
+    const target = this.registry.resolveReference(schema, keyword, draft);
     return target ? this.declare(target, kindSet) : widestTypeOf(kindSet);
   }
 
@@ -141,15 +141,15 @@ export class TypeReader {
     const others = additional === false ? patternTypes : [...patternTypes, read(additional)];
     const required = getOwnProperty(schema, 'required');
     const requiredNames = new Set<unknown>(Array.isArray(required) ? required : []);
-    const cached = isObject(properties) ? Object.entries(properties) : [];
-    const members: Member[] = cached.map(([name, part]) => ({
+    const declaredProperties = isObject(properties) ? Object.entries(properties) : [];
+    const members: Member[] = declaredProperties.map(([name, part]) => ({
       name,
       type: read(part),
       isRequired: requiredNames.has(name),
       comment: isObject(part) ? commentOf(part) : noComment,
     }));
     for (const name of requiredNames) {
-      if (typeof name !== 'string' || cached.some(([item]) => item === name)) continue;
+      if (typeof name !== 'string' || declaredProperties.some(([declaredName]) => declaredName === name)) continue;
       members.push({ name, type: union(others), isRequired: true, comment: noComment });
     }
     return { is: 'object', members, others: others.length === 0 ? null : union(others) };
@@ -159,10 +159,10 @@ export class TypeReader {
     const read = (part: unknown): Type => this.read({ schema: part, draft, name: 'item' });
     const items = getOwnProperty(schema, 'items');
     const prefixItems = draft === '2020-12' ? getOwnProperty(schema, 'prefixItems') : items;
-    const others = Array.isArray(items) ? 'additionalItems' : 'items';
+    const restKeyword = Array.isArray(items) ? 'additionalItems' : 'items';
     if (!Array.isArray(prefixItems))
       return { is: 'list', items: read(remainderSchema(schema, draft, 'items', 'unevaluatedItems')) };
-    const rest = remainderSchema(schema, draft, others, 'unevaluatedItems');
+    const rest = remainderSchema(schema, draft, restKeyword, 'unevaluatedItems');
     const [minItems, maxItems] = [getOwnProperty(schema, 'minItems'), getOwnProperty(schema, 'maxItems')];
     const isClosed = rest === false || (typeof maxItems === 'number' && maxItems <= prefixItems.length);
     return {
@@ -180,6 +180,7 @@ export class TypeReader {
     if (!isObject(schema)) return allKinds;
     const cached = this.#kindSetBySchema.get(schema);
     if (cached !== undefined) return cached;
+    // A recursive reference finds this provisional entry, which ends the recursion.
     this.#kindSetBySchema.set(schema, allKinds);
     const foundKinds = this.#findKinds(schema, location.draft);
     this.#kindSetBySchema.set(schema, foundKinds);
@@ -189,7 +190,7 @@ export class TypeReader {
   #findKinds(schema: JsonObject, draft: string): number {
     const kindsOf = (part: unknown): number => this.#kindsOf({ schema: part, draft, name: '' });
     const keyword = referenceKeywords.find((name) => Object.hasOwn(schema, name));
-    const target = keyword && this.documents.resolveReference(schema, keyword, draft);
+    const target = keyword && this.registry.resolveReference(schema, keyword, draft);
     const referencedKinds = target ? this.#kindsOf(target) : allKinds;
     if (keyword && ignoresRefSiblings(draft)) return referencedKinds;
     let kindSet = referencedKinds & typesOf(schema);
@@ -241,9 +242,10 @@ function remainderSchema(schema: JsonObject, draft: string, keyword: string, une
 
 const objectKeywords = ['properties', 'patternProperties', 'additionalProperties', 'required', 'unevaluatedProperties'];
 const arrayKeywords = ['items', 'prefixItems', 'unevaluatedItems'];
+const keywordsByKind: Partial<Record<Kind, readonly string[]>> = { object: objectKeywords, array: arrayKeywords };
 
 function hasKeywordsFor(schema: JsonObject, kind: Kind): boolean {
-  const keywords = kind === 'object' ? objectKeywords : kind === 'array' ? arrayKeywords : [];
+  const keywords = keywordsByKind[kind] ?? [];
   return keywords.some((keyword) => Object.hasOwn(schema, keyword));
 }
 const hasStructureKeywords = (schema: JsonObject): boolean =>
@@ -275,11 +277,8 @@ const missingTypeNote = 'The schema also takes what is no object, because it has
 
 function commentOf(schema: JsonObject, isTypeMissing = false): Comment {
   const [description, title] = [getOwnProperty(schema, 'description'), getOwnProperty(schema, 'title')];
-  const foundKinds = [description, title].find((candidate) => typeof candidate === 'string' && candidate.trim() !== '');
-  const texts = [
-    ...(typeof foundKinds === 'string' ? [foundKinds.trim()] : []),
-    ...(isTypeMissing ? [missingTypeNote] : []),
-  ];
+  const summary = [description, title].find((candidate) => typeof candidate === 'string' && candidate.trim() !== '');
+  const texts = [...(typeof summary === 'string' ? [summary.trim()] : []), ...(isTypeMissing ? [missingTypeNote] : [])];
   return {
     text: texts.length === 0 ? null : texts.join('\n\n'),
     isDeprecated: getOwnProperty(schema, 'deprecated') === true,

@@ -102,9 +102,9 @@ const createCommand = (): Command =>
           name: `the API token ${name}`,
           recoveryHint: `Revoke it and create another one: cg token revoke ${created.id} --yes`,
         });
-        out.message(
-          `Created ${manage ? 'a manage' : 'an API'} token for ${project?.name ?? (exclusiveScope ? `${exclusiveScope}s` : 'all your projects')}. It expires at ${created.expiresAt}.`,
-        );
+        const kind = manage ? 'a manage' : 'an API';
+        const coverage = project?.name ?? (exclusiveScope ? `${exclusiveScope}s` : 'all your projects');
+        out.message(`Created ${kind} token for ${coverage}. It expires at ${created.expiresAt}.`);
       }),
     );
 

@@ -53,6 +53,15 @@ async function findRevivedConfigs(api: Api, { project }: Comparison, steps: read
   return values;
 }
 
+/**
+ * Yields the stale values of one config. The state of a path is its value in one content, and `base` is the content that
+ * the file's edit replaces. A sync is a version that this directory has pulled or sent. For each changed path:
+ *
+ * 1. Skip the path if the state of `base` is in HEAD, or was committed around the last sync.
+ * 2. Find out how the directory received that state.
+ * 3. Report the path if the file returns to an earlier state, or if the pulled state is only on another branch or in a
+ *    stash, unless a commit of this branch has had the state of `base`.
+ */
 async function* findInStep(api: Api, comparison: Comparison, git: GitFolder, step: Step): AsyncGenerator<StaleValue> {
   const { key } = step.kind === 'delete' ? step.remote : step.local;
   const local = step.kind === 'delete' ? undefined : step.local;
@@ -60,7 +69,7 @@ async function* findInStep(api: Api, comparison: Comparison, git: GitFolder, ste
   const base = step.kind === 'update' ? step.base : remote?.content;
   const contentAt = async (commit: string): Promise<MaybeJson> =>
     committedValue((await git.configsAt(commit)).get(key), local, remote);
-  const head = await contentAt(git.head);
+  const headContent = await contentAt(git.head);
   const syncs = comparison.pulledVersions?.syncsOf(key) ?? [];
   const lastSync = syncs.at(-1);
   const syncCommit = lastSync?.version === remote?.version ? lastSync?.commit : undefined;
@@ -75,31 +84,36 @@ async function* findInStep(api: Api, comparison: Comparison, git: GitFolder, ste
       for (const commit of commits) if (matchesBase(await contentAt(commit))) return true;
       return false;
     };
-    if (matchesBase(head) || matchesFile(base)) continue;
+    if (matchesBase(headContent) || matchesFile(base)) continue;
     // An ordinary edit follows a commit of the pulled state. That needs neither the server's history nor the file's.
     if (await isBaseIn(await listCommitsAround(git, syncCommit))) continue;
 
     // Find the version that introduced the base's state, and the commit at which this directory received it.
     revisions ??= await fetchRecentRevisions(api, comparison.project, key);
+    // Newest first. The final `undefined` stands for the time before the oldest of these versions.
     const history = [...revisions.map((each) => (each.operation === 'delete' ? undefined : each.content)), undefined];
-    const origin = revisions.find((_, index) => matchesBase(history[index]) && !matchesBase(history[index + 1]));
-    const sync = syncs.find(({ version }) => version >= (origin?.version ?? 0)) ?? syncs.at(-1);
-    const isPulled = sync !== undefined && !(sync.isOwn && sync.version === origin?.version);
+    const introducingVersion = revisions.find(
+      (_, index) => matchesBase(history[index]) && !matchesBase(history[index + 1]),
+    );
+    const sync = syncs.find(({ version }) => version >= (introducingVersion?.version ?? 0)) ?? syncs.at(-1);
+    const isPulled = sync !== undefined && !(sync.isOwn && sync.version === introducingVersion?.version);
     if (isReplaced && !isPulled) continue;
-    const receivedAt = parseCommitNote(origin?.note ?? null) ?? sync?.commit;
+    const receivingCommit = parseCommitNote(introducingVersion?.note ?? null) ?? sync?.commit;
 
-    const fork = receivedAt && (await git.findMergeBase(receivedAt));
-    const isRevert = !isRemoved && (history.some(matchesFile) || (!!fork && matchesFile(await contentAt(fork))));
+    const forkCommit = receivingCommit && (await git.findMergeBase(receivingCommit));
+    const isRevert =
+      !isRemoved && (history.some(matchesFile) || (!!forkCommit && matchesFile(await contentAt(forkCommit))));
     if (!isRevert && !(isPulled && (await isBaseIn(await git.listOtherCommits(local?.name))))) continue;
-    // If that commit lacks the state, the commits before it, and their rebased copies, can have it only by coincidence.
-    const wasCommitted = fork && matchesBase(await contentAt(receivedAt));
+    // Search this branch for the state of `base`. If `receivingCommit` lacks that state, the search skips the commits
+    // before it and their rebased copies, because they can have the state only by coincidence.
+    const wasCommitted = forkCommit && matchesBase(await contentAt(receivingCommit));
     const commits = wasCommitted
-      ? [fork, ...(await git.listCommitsAfter(fork, local?.name))]
-      : await git.listCommitsAfter(fork && receivedAt, local?.name);
+      ? [forkCommit, ...(await git.listCommitsAfter(forkCommit, local?.name))]
+      : await git.listCommitsAfter(forkCommit && receivingCommit, local?.name);
     if (await isBaseIn(commits)) continue;
     lastReported = pointer;
     const path = pointer === '' ? key : `${key}#${pointer}`;
-    yield { step, path, revertsPull: isRevert && isPulled && !isReplaced && matchesFile(head) };
+    yield { step, path, revertsPull: isRevert && isPulled && !isReplaced && matchesFile(headContent) };
   }
 }
 

@@ -28,7 +28,10 @@ interface Baseline {
   readonly mergeBase: MergeBase;
   /** The local record of the last pull. Set only without --base. */
   readonly pulledVersions?: PulledVersions;
-  /** The same record, which is also set with --base HEAD, because no commit says which edits that has sent. */
+  /**
+   * The same record as `pulledVersions`, but also set with --base HEAD. Such a run sends uncommitted edits, so only this
+   * record shows which edits were sent.
+   */
   readonly workingCopy?: PulledVersions;
   /** The commits that are being applied. Set only with --base. */
   readonly commitRange?: CommitRange;
@@ -49,7 +52,7 @@ export interface Comparison extends Baseline {
   readonly linkedFiles: readonly LinkedFile[];
   /** The git checkout that contains the files, if any. */
   readonly git: GitFolder | undefined;
-  /** The failures of git, which are already printed. Later queries of `git` add to it. */
+  /** The failures of git, which are already printed. The list grows if a later query of `git` fails. */
   readonly gitFailures: readonly Finding[];
 }
 

@@ -17,8 +17,9 @@ export async function requireMergedFiles({ git, files, serverConfigs, targetFlag
     const { key, name, path, bytes, value } = file;
     if (unmergedNames?.includes(name)) return `${path} is unmerged. Resolve the conflict, and mark it with git add.`;
     const [start = -1, ...others] = conflictMarkers.map((marker) => bytes.toString().search(marker));
-    if ([start, ...others].includes(-1) || countMarkers(value) <= countMarkers(serverConfigs.get(key)?.content))
-      return [];
+    const hasAllMarkers = ![start, ...others].includes(-1);
+    // Markers that the server's content already has are stored on purpose.
+    if (!hasAllMarkers || countMarkers(value) <= countMarkers(serverConfigs.get(key)?.content)) return [];
     return (
       `${path}:${bytes.toString().slice(0, start).split('\n').length}: This is a merge conflict marker: resolve the ` +
       `conflict. To store the markers, run: ${formatSetCommand(file)}${targetFlags}`

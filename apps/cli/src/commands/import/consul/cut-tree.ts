@@ -1,4 +1,6 @@
 // Cuts Consul's tree into configs, with a map from which the agent serves the same keys again.
+// A folder at `depth` becomes one config, whose fields are the keys below it (the form `leaves`). A key that holds a
+// document, or that lies above that depth, becomes a config by itself.
 import { compareConsulKeys, type ConsulMap, type ConsulMapping, ownsKey } from '@config-guardian/protocols';
 import { jsonText, type JsonValue } from '@config-guardian/values';
 import { guessType } from '@config-guardian/values/formats';

@@ -1,4 +1,11 @@
 // Merges the documents of a repository into configs, so that the ranks of config keys give a Spring Boot service the same values.
+//
+// - A document is one part of a YAML or .properties file. It applies always, or only to some profiles.
+// - A file key is the key of a file's config, such as `shop` or `shop-dev`. A document for a profile goes into a further
+//   config of that file key, which ranks above it.
+// - A shared document comes from an `application` file, which every application gets.
+// - In Spring, a later document overrides an earlier one. Configs rank by their keys instead, so wherever the two orders
+//   differ, a property is removed from a config or copied into one.
 import { isSameJsonValue } from '@config-guardian/values';
 import { profileDocumentKey } from '@config-guardian/protocols';
 import type { ImportNote } from '../import-result';
@@ -67,7 +74,8 @@ function rankAsBoot(documents: readonly SpringDocument[]): readonly SpringDocume
 class MergedFile {
   readonly #configs = new Map<string | undefined, MergedConfig>();
   readonly #conflicts = new Map<string, ProfileConflict>();
-  readonly #lowerShared: SpringDocument[] = [];
+  /** The shared documents so far that apply to the profile `default`, and possibly to others. */
+  readonly #sharedForDefault: SpringDocument[] = [];
 
   constructor(
     private readonly fileKey: string,
@@ -91,8 +99,10 @@ class MergedFile {
     if (profiles.length === 0) this.#remove(document, (config) => config.profile !== undefined);
     for (const profile of profiles.length === 0 ? [undefined] : profiles) this.#merge(profile, document);
     this.#findConflicts(document);
-    // A shared document for `default, dev` ranks below this one, but Spring Boot ranks its config for dev higher.
-    for (const { activation, properties } of profiles.length === 0 ? this.#lowerShared : [])
+    if (profiles.length > 0) return;
+    // A shared document for `default, dev` ranks below this one, but Spring Boot ranks its config for dev higher. The
+    // properties that must still win are therefore copied into this file's config for dev.
+    for (const { activation, properties } of this.#sharedForDefault)
       for (const profile of activation.profiles.filter((each) => each !== 'default'))
         this.#merge(profile, partOverriding(document, [...properties.keys()]));
   }
@@ -101,7 +111,7 @@ class MergedFile {
   yieldTo(shared: SpringDocument): void {
     const { profiles } = shared.activation;
     if (profiles.length === 0) return this.#remove(shared, () => true);
-    if (profiles.includes('default')) this.#lowerShared.push(shared);
+    if (profiles.includes('default')) this.#sharedForDefault.push(shared);
     const part = partOverriding(shared, this.#namesBelow(shared));
     for (const profile of profiles) this.#merge(profile, part);
     this.#findConflicts(part);
@@ -191,6 +201,7 @@ class MergedFile {
 const areRankedByRequest = ({ file: a }: Pick<SpringDocument, 'file'>, { file: b }: SpringDocument): boolean =>
   a.location.profile !== undefined && b.location.profile !== undefined && a.location !== b.location;
 
+/** Returns the document with only the properties that overlap with `names`. */
 function partOverriding(document: SpringDocument, names: readonly string[]): SpringDocument {
   const overlaps = overriddenBy(names, document.properties.keys());
   return { ...document, properties: new Map([...document.properties].filter(([name]) => overlaps(name))) };
