@@ -23,9 +23,10 @@ describe('a rollout of a config that is read at startup', () => {
     const holder = await rollouts.connect({ instance: 'a', failures: noFailures });
     Object.assign(holder, { isUsed: false, unreadKeys: ['menu'] });
     const id = await suite.roll(20, { stages: oneStage });
-    expect(await rollouts.waitFor(id, { waitingCause: 'restart' })).toMatchObject({
+    await rollouts.waitFor(id, {
+      waitingCause: 'restart',
       waitingFor: expect.stringContaining('shop/a'),
-      assessments: [{ code: 'unread' }],
+      assessments: [expect.objectContaining({ code: 'unread' })],
     });
 
     await rollouts.control(id, 'pause').expect(200);

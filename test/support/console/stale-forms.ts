@@ -66,7 +66,7 @@ export interface OpenForm {
   /** The API path of the record that the colleague changes. */
   readonly record: string;
   readonly changeElsewhere: () => Promise<unknown>;
-  /** What the user must be told, if not the notice of `ChangedElsewhere`. */
+  /** The expected notice, if it is not that of `ChangedElsewhere`. */
   readonly notice?: RegExp;
 }
 

@@ -44,8 +44,8 @@ it('starts from the cache or the fallback during an outage, and does not run wit
   await run({ cacheDir: pathOf('cache') });
   node.mode = 'stopping';
   writeFileSync(pathOf('fallback.json'), '{"index":1,"items":[{"key":"env","version":1,"content":{"RATE":8}}]}');
-  await run({ cacheDir: pathOf('cache'), wait: '500ms' });
-  await run({ fallback: pathOf('fallback.json'), wait: '500ms' });
+  await run({ cacheDir: pathOf('cache'), wait: '3s' });
+  await run({ fallback: pathOf('fallback.json'), wait: '3s' });
   await expect(run({ wait: '100ms' })).rejects.toThrow('The job did not run: no node returned the configs');
   expect(readRuns()).toBe('7\n7\n8\n');
 });

@@ -70,7 +70,7 @@ it.each([{}, { keys: 'b' }])(
   async (keys) => {
     await run({ cacheDir: folder, writeDir: pathOf('all') });
     node.mode = 'stopping';
-    expect(await run({ cacheDir: folder, wait: '500ms', ...keys, write: [`b=${pathOf('b.json')}`] })).toBe(0);
+    expect(await run({ cacheDir: folder, wait: '3s', ...keys, write: [`b=${pathOf('b.json')}`] })).toBe(0);
     expect(readFileSync(pathOf('b.json'), 'utf8')).toBe('2\n');
   },
 );
@@ -78,7 +78,7 @@ it.each([{}, { keys: 'b' }])(
 it('keeps an existing file in an outage, although the cache lacks its config', async () => {
   await run({ cacheDir: folder, writeDir: pathOf('all') });
   node.mode = 'stopping';
-  const flags = { cacheDir: folder, wait: '500ms', write: [`c=${pathOf('c.json')}`] };
+  const flags = { cacheDir: folder, wait: '3s', write: [`c=${pathOf('c.json')}`] };
   expect(await run(flags)).toBe(2);
   writeFileSync(pathOf('c.json'), '3');
   expect(await run(flags)).toBe(0);

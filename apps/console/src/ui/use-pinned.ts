@@ -1,4 +1,4 @@
-import { type QueryKey, replaceEqualDeep } from '@tanstack/react-query';
+import { type QueryFilters, type QueryKey, replaceEqualDeep } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useAction } from '../api/actions';
 import { queryClient } from '../api/queries';
@@ -89,9 +89,9 @@ export function usePinnedFields<Values extends object>(current: Values): PinnedF
  * Refetches a form's record, and then submits unless the form is outdated. The last poll can be seconds old, and a
  * change of another field since then is no conflict.
  */
-export function useSubmitIfCurrent({ isOutdated }: Pin, queryKey: QueryKey, submit: () => void) {
+export function useSubmitIfCurrent({ isOutdated }: Pin, record: QueryFilters, submit: () => void) {
   const check = useAction({
-    mutationFn: () => queryClient.refetchQueries({ queryKey, type: 'active' }, { throwOnError: true }),
+    mutationFn: () => queryClient.refetchQueries({ ...record, type: 'active' }, { throwOnError: true }),
     onError: notifyError,
   });
   useEffect(() => {

@@ -4,7 +4,7 @@ import type { Field } from './fields';
 import type { Form, ServerRecord, Values } from './forms';
 import type { Walker } from './walker';
 
-/** What the walk knows about one user. */
+/** The state that the walk tracks for one user. */
 interface Participant {
   readonly session: Session;
   readonly walker: Walker;

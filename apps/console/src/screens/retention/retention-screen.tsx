@@ -76,7 +76,7 @@ function RetentionForm({ projectId, current }: { readonly projectId: string; rea
     { successMessage: () => 'Retention updated.', showsErrorsInline: true },
   );
   const isUnchanged = policy.versions === current.versions && policy.days === current.days && !includesEnvironments;
-  const { submit, isChecking } = useSubmitIfCurrent(form, retentionQuery(projectId).queryKey, () => {
+  const { submit, isChecking } = useSubmitIfCurrent(form, { queryKey: retentionQuery(projectId).queryKey }, () => {
     if (isOn) dialog.open();
     else save.mutate(policy);
   });

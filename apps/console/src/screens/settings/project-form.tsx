@@ -1,4 +1,5 @@
 import { Group, Stack, Textarea, TextInput } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import { api, type ApiSchemas, dataOf } from '../../api/client';
 import { projectQuery, queryClient } from '../../api/queries';
 import { ifUnchanged } from '../../api/retry-write';
@@ -18,7 +19,9 @@ export const ProjectFacts = ({ project: { name, description } }: { readonly proj
 );
 
 /** Edits the name and description of a project or an environment. */
-export function ProjectForm({ project, onSaved }: { project: Project; onSaved?: () => void }) {
+export function ProjectForm({ project: listedProject, onSaved }: { project: Project; onSaved?: () => void }) {
+  const query = projectQuery(listedProject.id);
+  const { data: project = listedProject } = useQuery(query);
   const form = usePinnedFields<Edits>({ name: project.name, description: project.description });
   const save = useChange(
     (body: Edits, header) =>
@@ -31,14 +34,16 @@ export function ProjectForm({ project, onSaved }: { project: Project; onSaved?: 
     {
       successMessage: ({ name }) => `Saved ${name}.`,
       onDone: (saved) => {
-        queryClient.setQueryData(projectQuery(saved.id).queryKey, saved);
+        queryClient.setQueryData(query.queryKey, saved);
         form.reset();
         onSaved?.();
       },
       showsErrorsInline: true,
     },
   );
-  const { submit, isChecking } = useSubmitIfCurrent(form, ['project'], () => save.mutate(form.edits));
+  const { submit, isChecking } = useSubmitIfCurrent(form, { queryKey: query.queryKey, exact: true }, () =>
+    save.mutate(form.edits),
+  );
   const { name, description } = form.values;
   return (
     <Form onSubmit={submit}>

@@ -222,7 +222,7 @@ function EditUser({ user, onClose }: EditUserProps) {
       ),
     { successMessage: () => `Updated ${email}.`, onDone: onClose, showsErrorsInline: true },
   );
-  const { submit, isChecking } = useSubmitIfCurrent(form, ['users'], () => updateUser.mutate(undefined));
+  const { submit, isChecking } = useSubmitIfCurrent(form, { queryKey: ['users'] }, () => updateUser.mutate(undefined));
   return (
     <FormDialog
       title={`Edit ${email}`}

@@ -53,7 +53,7 @@ export function WebhookForm({ projectId, webhook, label, onSubmit, isPending, er
   const environmentNames = useEnvironments(projectId)
     .map(({ name }) => name)
     .join(', ');
-  const { submit, isChecking } = useSubmitIfCurrent(form, ['project', projectId, 'webhooks'], () =>
+  const { submit, isChecking } = useSubmitIfCurrent(form, { queryKey: ['project', projectId, 'webhooks'] }, () =>
     onSubmit({ url, description, events, format, includeEnvironments }, form.edits),
   );
   return (

@@ -23,7 +23,7 @@ import { RecentChanges } from './recent-changes';
 import { RestartSurvey } from './restart-survey';
 import { WindowSurvey } from './window-survey';
 
-/** What the leader keeps in memory about a project with an open window. */
+/** The leader's in-memory state of a project with an open window. */
 interface ProjectState {
   /** The leader's working copy of the window, which is ahead of the log. See ../rule/window-step.rules.ts. */
   readonly ledger: WindowLedger | undefined;

@@ -12,7 +12,7 @@ export interface AppContext {
   readonly processes: readonly AppProcess[];
   /** The changes of the window, oldest first. */
   readonly changes: readonly NotedChange[];
-  /** Those of `changes` that wrote a config that the app uses. */
+  /** The entries of `changes` that wrote a config that the app uses. */
   readonly readChanges: readonly NotedChange[];
   /** The difference between the published values and the app's last good ones, oldest first. It can predate the window. */
   readonly untested: readonly UntestedChange[];

@@ -48,7 +48,7 @@ import {
 } from './window.rules';
 import { type LatestWork, noLatestWork, stepLatestWork, toGate } from './working.rules';
 
-/** What the leader remembers about an app from one step to the next. It is not stored in the log. */
+/** The leader's state of an app from one step to the next. It is not stored in the log. */
 export interface AppLedger {
   /** The previous report of each process, from which its new work is derived. */
   readonly lastReports: LastReports;
