@@ -1,3 +1,11 @@
+// Builds a client from its parts, loads its first values, and shuts it down.
+//
+// - The service is the program that uses the configs. It is this process, unless the client runs in the agent
+//   (`cg agent`), which reads the configs for another process and describes it as an `ExternalService`.
+// - A candidate is a new value that a rollout tries. A trial is this instance's part in a rollout.
+// - A window is the time after a published change in which the cluster watches the service's health.
+// - A turn is the cluster's permission for the agent to restart its service.
+// - A goodbye is the last report (`leaving`), by which the nodes tell an orderly shutdown from a crash.
 import { ApiKey } from './options/api-key';
 import { AppliedIndex } from './values/applied-index';
 import { AppliedReports } from './connection/applied-reports';
@@ -123,7 +131,7 @@ class Session implements ConfigSession {
   readonly turns: TurnRoutes;
   readonly reports: AppliedReports;
   readonly #candidates: CandidateFeed | undefined;
-  readonly #health: HealthReports;
+  readonly #trialReports: HealthReports;
   readonly #restarts: PendingRestarts;
   readonly #initialRead: InitialRead;
   readonly #defaultsCheck: DefaultsCheck;
@@ -142,6 +150,8 @@ class Session implements ConfigSession {
   ) {
     const { clock, random } = runtime;
     const { keys, warn, cacheFile } = settings;
+
+    // The values, and the access to the nodes.
     const values = (this.values = new LiveValues(clock, settings.defaults, warn, settings.overrides));
     const apiKey = new ApiKey(settings.apiKey, warn);
     const requests = new NodeRequests(settings, clock);
@@ -149,6 +159,8 @@ class Session implements ConfigSession {
     const reads = new ProjectReads(requests, apiKey, clock, keys);
     this.#defaultsCheck = new DefaultsCheck({ settings, values, requests, nodes, apiKey, clock });
     const backoff = new Backoff(random);
+
+    // The reports to the cluster: applied changes, trials, windows and turns.
     const applied = (this.#applied = new AppliedIndex(values, settings.reportsApplied));
     const findUnreadKeys = runtime.service?.findUnreadKeys;
     const pendingReads = findUnreadKeys && toPendingReads(() => findUnreadKeys().filter((key) => values.isUsed(key)));
@@ -170,14 +182,16 @@ class Session implements ConfigSession {
     const identity = { app: settings.app, instance: settings.instance, client: reports.clientId };
     const { listeners } = values;
     const sender = new ReportSender(identity, requests, nodes, apiKey);
-    this.#health = new HealthReports(trials, { listeners, applied, restarts, serviceFields, sender, clock });
+    this.#trialReports = new HealthReports(trials, { listeners, applied, restarts, serviceFields, sender, clock });
     const isUsed = (key: string): boolean => values.isUsed(key) && (runtime.service?.hasReceived(key) ?? true);
     this.windows = new WindowReports(isUsed, restarts, serviceFields, sender, clock, this.#shutdown.signal);
-    trials.onChange(() => this.#health.update());
+    trials.onChange(() => this.#trialReports.update());
     this.#candidates = settings.rollouts ? new CandidateFeed(trials, settings, clock) : undefined;
     this.turns = new TurnRoutes(identity, requests, nodes, apiKey, sender);
     const takesTurns = runtime.service?.takesTurns ?? false;
     const healthFeed = settings.rollouts ? new HealthFeed(this.windows, reports, takesTurns) : undefined;
+
+    // The sources of values. The callbacks use `#cache`, which is assigned last, but none runs before `start`.
     this.#fallback = settings.fallback === null ? undefined : new FallbackFile(settings.fallback, settings.error);
     const describeClient = () => ({ ...reports.headers, ...this.#fallback?.headers });
     const stream = new ChangeStream(
@@ -219,6 +233,7 @@ class Session implements ConfigSession {
     this.#cache = cacheFile === null ? undefined : new CacheFile(cacheFile, keys, apiKey, clock, warn, mayCache);
   }
 
+  /** Loads the first values, and starts watching for changes. Rejects if the service has no values to start with. */
   async start(): Promise<void> {
     const { clock } = this.runtime;
     const { waitMs } = this.settings;
@@ -229,6 +244,8 @@ class Session implements ConfigSession {
     const timedOut = new Promise<undefined>((resolve) =>
       waitController.signal.addEventListener('abort', () => resolve(undefined)),
     );
+
+    // Read all sources: the cache file, the fallback file and the nodes.
     const cached = this.#cache && (await this.#waitAtMost(Math.max(waitMs, fileWaitMs), this.#cache.read()));
     if (cached) {
       this.values.loadCached(cached);
@@ -242,15 +259,20 @@ class Session implements ConfigSession {
     waitController.abort();
     const fallbackConfigs = fallbackRead && (await this.#waitAtMost(fileWaitMs, fallbackRead));
     this.#fallback?.reportIfStillReading();
+
+    // Choose the values. Without a quorum's confirmation, a node's values are used unless the cached ones are newer.
+    const usesNodeValues = initialValues && (initialValues.isConfirmed || initialValues.index >= this.values.index);
+    /** The changes since the cache file was written, which the listeners have not seen. */
     let missedChanges: StoredChanges | undefined;
-    if (initialValues && (initialValues.isConfirmed || initialValues.index >= this.values.index))
-      missedChanges = this.values.initialize(initialValues);
+    if (usesNodeValues) missedChanges = this.values.initialize(initialValues);
     else this.#startWithoutNode(fallbackConfigs);
     if (fallbackConfigs && this.values.source === 'live')
       this.#fallback?.checkAgainstNode(fallbackConfigs, [...this.values.configs.keys()]);
     this.settings.overrides?.check((key) => this.values.find(key)?.text);
     if (!initialValues?.isConfirmed) this.#saveMissedChanges();
     if (!this.runtime.service?.readsOnce) this.#startWatching();
+
+    // Wait briefly for the steps that a start can do without. They continue if they take longer.
     const steps: Promise<void>[] = [];
     if (this.#cache && this.values.source === 'live') steps.push(this.#cacheAndReplay(this.#cache, missedChanges));
     if (initialValues?.isConfirmed) {
@@ -273,7 +295,7 @@ class Session implements ConfigSession {
     this.#requireManual('reportApplied');
     this.#applied.confirm(index);
     this.reports.scheduleReport();
-    this.#health.update();
+    this.#trialReports.update();
   }
 
   reportFailed(reason: string): void {
@@ -283,7 +305,7 @@ class Session implements ConfigSession {
     // The agent logs its reasons itself, because some are part of every start.
     if (!this.runtime.service) this.settings.warn(`The latest changes are not applied: ${reason}`);
     this.reports.scheduleReport();
-    this.#health.update();
+    this.#trialReports.update();
   }
 
   close(): Promise<void> {
@@ -294,9 +316,9 @@ class Session implements ConfigSession {
     // Close the stream first: a stream opened after the leave report would be listed as a lost instance.
     this.#shutdown.abort();
     this.reports.stop();
-    const healthClosed = this.#health.close();
+    const trialReportsClosed = this.#trialReports.close();
     this.#candidates?.close();
-    await healthClosed;
+    await trialReportsClosed;
     if (!this.runtime.service?.readsOnce && !this.#hasFailed()) await this.reports.reportLeaving();
     // The handlers stay until now, because a service may exit without waiting for `close`.
     this.#removeExitHandlers();
@@ -317,15 +339,19 @@ class Session implements ConfigSession {
   }
 
   /**
-   * The first write is not delayed, because a signal may end the process right after `connect`. A listener may end it
-   * too. If the cache file still had the old values, every start would then end.
+   * Writes the cache file immediately, because a signal may end the process right after `connect`. The missed changes
+   * are replayed only after that write: a listener may exit the process on a change, and with the old values still in
+   * the file, it would do so at every start.
    */
   async #cacheAndReplay(cache: CacheFile, missedChanges: StoredChanges | undefined): Promise<void> {
     const isWritten = await cache.flush(this.values);
     if (isWritten && missedChanges) this.values.replay(missedChanges);
   }
 
-  /** After a start without confirmed values, the stream delivers the missed changes, which must not recur either. */
+  /**
+   * After a start without confirmed values, the stream delivers the missed changes. For the reason given at
+   * `#cacheAndReplay`, each is cached before its listeners run, until the values are as recent as this call.
+   */
   #saveMissedChanges(): void {
     const { values } = this;
     const { clock } = this.runtime;
@@ -364,7 +390,7 @@ class Session implements ConfigSession {
 
   /** A process that ends after a failure says no goodbye, so that the nodes count it as lost. */
   #hasFailed(): boolean {
-    return this.#health.hasUndeliveredRejection || hasJustCrashed();
+    return this.#trialReports.hasUndeliveredRejection || hasJustCrashed();
   }
 
   #countSignals(): void {
@@ -372,7 +398,7 @@ class Session implements ConfigSession {
     if (!source) return;
     const history = new SignalHistory(source, this.runtime.clock);
     this.#shutdown.signal.addEventListener('abort', () => history.stop());
-    this.#health.setSignalHistory(history);
+    this.#trialReports.setSignalHistory(history);
     this.windows.setSignalHistory(history);
     this.#restarts.setSignalHistory(history);
   }
@@ -397,7 +423,8 @@ class Session implements ConfigSession {
       [...this.#initialRead.errorsByNode.values()].join('; ').trim() || `no node responded within ${waitMs} ms`;
     const detail = /[.?]$/.test(reasons) ? reasons : `${reasons}.`;
     const { partial, isForbidden, isRejected } = this.#initialRead;
-    // Unlike an outage, this never ends by itself, and a fallback would present the forbidden config as a missing one.
+    // The API key does not permit one of the configs. Unlike an outage, that never ends by itself, and a fallback
+    // would present the forbidden config as a missing one.
     if (isForbidden) throw new ConfigError('invalid-option', detail);
     const { service } = this.runtime;
     if (isRejected && service?.readsOnce) throw new ConfigError('invalid-option', detail);

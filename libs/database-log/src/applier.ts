@@ -5,7 +5,10 @@ import type { Batch } from './batch';
 const maxQueuedBytes = 32 * 1024 ** 2;
 /** The maximum number of entries per step, so that the event loop is never blocked for long. */
 const maxEntriesPerStep = 256;
-/** A failover's skipped indexes fit into one step, so that a client knows one of them only from a lost entry. */
+/**
+ * The indexes that a failover skips fit into one step, so the applied index never stops among them. A client that has
+ * seen such an index therefore got it from an entry that the failover lost.
+ */
 const maxSkippedPerStep = 8_192;
 /** A command of at least this size starts a new step, and is prepared one event loop turn earlier. */
 const largeCommandBytes = 512 * 1024;
@@ -18,11 +21,12 @@ export interface ApplierOptions<Result> {
 }
 
 /**
- * Passes committed entries to the consumer as fast as it can apply them. Each step runs in its own event loop turn, so
- * the state cannot change between a read barrier and the response.
+ * Passes committed entries to the consumer as fast as it can apply them. A step is one call of `consumer.apply`. Each
+ * runs in its own event loop turn, so the state cannot change between a read barrier and the response.
  */
 export class Applier<Result> {
   readonly applied: Watermark;
+  /** `from` is the batch's first index that has not been applied yet. */
   #queue: { readonly batch: Batch; readonly bytes: number; from: number }[] = [];
   #queuedBytes = 0;
   #capacityWaiters: (() => void)[] = [];
@@ -91,14 +95,16 @@ export class Applier<Result> {
     await nextTurn();
   }
 
+  /** Returns the entries of the next step, which may span batches. They stay queued until they are applied. */
   #nextEntries(): readonly CommittedEntry[] {
     const entries: CommittedEntry[] = [];
     let remaining = maxEntriesPerStep;
     for (const { batch, from } of this.#queue) {
       if (entries.length > 0 && isLarge(batch, from)) break;
       let upTo = from;
-      const count = batch.commands === null ? maxSkippedPerStep : remaining;
-      while (upTo < Math.min(batch.last, from + count - 1) && !isLarge(batch, upTo + 1)) upTo += 1;
+      // A batch without commands stands for skipped indexes.
+      const maxCount = batch.commands === null ? maxSkippedPerStep : remaining;
+      while (upTo < Math.min(batch.last, from + maxCount - 1) && !isLarge(batch, upTo + 1)) upTo += 1;
       entries.push(...entriesOf(batch, from, upTo));
       remaining -= upTo - from + 1;
       if (upTo < batch.last || remaining <= 0) break;
@@ -112,6 +118,7 @@ export class Applier<Result> {
     const last = consumer.appliedIndex;
     if (last !== entries[results.length - 1]?.index)
       throw new Error(`the consumer applied ${results.length} of ${entries.length} entries, but is at index ${last}`);
+    // The consumer may have stopped early. Hand each batch its share of the results, and dequeue the finished ones.
     for (let offset = 0; offset < results.length && this.#queue[0];) {
       const [next] = this.#queue;
       const count = Math.min(next.batch.last, last) - next.from + 1;

@@ -43,7 +43,13 @@ interface Running<Result> {
 const tickMs = 50;
 const trimIntervalMs = 5_000;
 
-/** A replicated log that is stored in a PostgreSQL database shared by all replicas. See DESIGN.md. */
+/**
+ * A replicated log that is stored in a PostgreSQL database shared by all replicas. See DESIGN.md.
+ *
+ * `Proposer` appends batches, and `ReadConfirmer` runs read barriers and fetches the batches of other replicas. Both
+ * pass them to `Feed`, which orders them for `Applier`, which calls the consumer. `Replicas` tracks the lease, whose
+ * holder is the leader. Only the leader trims the log.
+ */
 export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   readonly identity: LogIdentity;
   readonly member: string;
@@ -108,6 +114,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     const describeProblem = (): string => this.#describeProblem();
     const applier = new Applier<Result>({
       consumer,
+      // `proposer` is created below, before anything can be applied.
       onApplied: (batch, from, results) => proposer.settle(batch, from, results),
       fail,
     });
@@ -253,6 +260,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
       this.release(this.#lastReleasedIndex);
     const trimmable = this.#releasedIndexes.filter(({ at }) => now - at >= this.config.timing.retentionMs);
     const session = this.#connections.get('live');
+    // With an empty list, this statement only deletes old undelivered messages.
     if (this.#replicas.leads) void session?.query(removeReplicas, [textArray([])]).catch(noop);
     const index = Math.min(
       trimmable.at(-1)?.index ?? 0,

@@ -175,6 +175,7 @@ export class Proposer<Result> {
     for (const proposal of proposals) proposal.mayBeLogged = true;
     try {
       const [row] = await session.query(appendBatch, [commands.length, id, packCommands(commands), server, clusterId]);
+      // No row means that nothing was appended, normally because the primary has changed. Undo the attempt and retry.
       if (row === undefined) {
         this.#sentBatches.delete(id);
         for (const [position, proposal] of proposals.entries())
@@ -189,10 +190,12 @@ export class Proposer<Result> {
       if (feed.tail.index < batch.last) void this.#fillGap(session, batch.first - 1);
     } catch (error) {
       this.options.onAppend(error);
+      // The batch may be in the log, so it stays in `#sentBatches` while its proposals are sent again.
       this.#queue.unshift(...proposals);
     }
   }
 
+  /** Does nothing unless the primary has changed. The exposed index is 0 here, because `ReadConfirmer` checks it. */
   async #skipIndexesAfterFailover(session: Session): Promise<void> {
     const id = randomBatchId();
     const [row] = await session.query(skipIndexes, [

@@ -17,6 +17,7 @@ interface PendingRead {
 export interface ReadConfirmerOptions {
   readonly feed: Feed;
   readonly clusterId: string;
+  /** The highest index that clients have seen from this process. The log must never issue it again. */
   readonly exposedIndex: number;
   readonly timing: DatabaseLogTiming;
   readonly limits: Pick<DatabaseLogLimits, 'skippedIndexes'>;
@@ -33,11 +34,15 @@ export interface ReadConfirmerOptions {
  */
 const targetResponseBytes = 4 * 1024 ** 2;
 const [initialFetchRows, maxFetchRows] = [16, 256];
+/** The columns of a `confirm` row before those of its batch: five of the head, and one for `relaxedCommit`. */
 const headColumnCount = 6;
 
 /**
  * Implements read barriers. Each round sends one statement that confirms the end of the log for all waiting reads and
  * also returns any new entries. A round serves only the reads that arrived before it was sent.
+ *
+ * The head is the end of the log in the database. The tail (`feed.tail`) is the last entry that this replica has
+ * received. A head that is behind the tail means that the log has lost entries, and the state must be reloaded.
  */
 export class ReadConfirmer {
   #pendingReads: PendingRead[] = [];
@@ -114,6 +119,7 @@ export class ReadConfirmer {
     }
   }
 
+  /** Resolves with the index of the head, once the feed has received all entries up to it. */
   async #confirm(session: Session): Promise<number> {
     const { feed, limits, exposedIndex } = this.options;
     for (;;) {
@@ -122,6 +128,7 @@ export class ReadConfirmer {
         ? await session.query(confirmHead, [tail.index, tail.batch])
         : await session.query(confirm, [tail.index, tail.batch, this.#fetchRowLimit]);
       const head = this.#parseHead(rows[0], session);
+      // After a failover, or if the log ends before an index that clients have seen, skip indexes and confirm again.
       if (head.server !== formatServer(session.server) || head.index < exposedIndex) {
         await session.query(skipIndexes, [
           limits.skippedIndexes,
@@ -136,6 +143,7 @@ export class ReadConfirmer {
         throw new StateReloadRequired(`the log has lost entries that this replica applied, up to index ${tail.index}`);
       this.#isIdle = head.index === tail.index;
       feed.identifyTailBatch(head);
+      // Each row repeats the head, followed by one batch. Without new entries, the batch is null or absent.
       this.#receiveRows(
         rows
           .filter((row) => row.length > headColumnCount && row[headColumnCount] !== null)
@@ -160,8 +168,10 @@ export class ReadConfirmer {
     this.#receiveRows(rows);
   }
 
+  /** Passes the batches to the feed, and adapts the row limit so that a response has about `targetResponseBytes`. */
   #receiveRows(rows: readonly Row[]): void {
     const batches: readonly Batch[] = rows.map(parseBatch);
+    // Column 6 is `data`, with two hexadecimal digits per byte.
     const bytes = rows.reduce((sum, row) => sum + (row[6]?.length ?? 0) / 2, 0);
     const rowsPerResponse = Math.floor((targetResponseBytes * rows.length) / Math.max(1, bytes));
     if (rows.length > 0)

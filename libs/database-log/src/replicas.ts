@@ -7,6 +7,7 @@ import { textArray } from './text-array';
 
 /** Another replica, as of its last heartbeat. */
 export interface Replica {
+  /** The member ID: the node ID and an incarnation, which tells apart processes with the same node ID. */
   readonly member: string;
   readonly identity: ReplicaIdentity;
   readonly appliedIndex: number;
@@ -116,6 +117,7 @@ export class Replicas {
     }
     const firstDuplicate = findDuplicate();
     for (let duplicate = firstDuplicate; duplicate !== undefined; duplicate = findDuplicate()) {
+      // A replica that has sent two more heartbeats since the first check is running, and has not just crashed.
       if (
         firstDuplicate &&
         duplicate.member === firstDuplicate.member &&
@@ -173,6 +175,7 @@ export class Replicas {
       const rows = await session.query(heartbeat, parameters);
       if (rows[0] === undefined) return;
       this.#heartbeatAt = sentAt;
+      // Every row starts with the lease holder and the term.
       this.#leaseHolder = rows[0][0] ?? null;
       this.#term = Number(rows[0][1]);
       this.#updateOthers(rows);
@@ -184,6 +187,7 @@ export class Replicas {
     this.#announceLeadership();
   }
 
+  /** Reads the rows of `heartbeat` after the lease holder and the term. Without other replicas, `member` is null. */
   #updateOthers(rows: readonly Row[]): void {
     const listedMembers = new Set<string>();
     for (const [
@@ -213,6 +217,7 @@ export class Replicas {
         appliedIndex: Number(appliedIndex),
         heartbeatCount: Number(heartbeatCount),
         seenAt: hasNewHeartbeat || previous === undefined ? performance.now() : previous.seenAt,
+        // A connection (`t` is PostgreSQL's true) or a counter that has advanced since the last check resets the count.
         misses: isConnected === 't' || (hasNewHeartbeat && previous !== undefined) ? 0 : (previous?.misses ?? 0) + 1,
       };
       this.#others.set(member, updated);
@@ -241,6 +246,7 @@ export class Replicas {
     const candidates = replicas
       .filter(({ identity }) => to === null || identity.nodeId === to)
       .sort((one, other) => other.appliedIndex - one.appliedIndex);
+    // The requested replica already holds the lease.
     if (to !== null && candidates.some(({ member }) => member === this.#leaseHolder)) return undefined;
     const target = candidates.find(({ member }) => member !== this.#leaseHolder);
     if (target === undefined) {

@@ -32,6 +32,11 @@ const settings: Readonly<Record<string, string>> = {
   tcp_user_timeout: '10000',
 };
 
+/**
+ * Applies the settings that this server knows, and turns on synchronous commits unless they are already stricter. The
+ * last statement returns whether the server is a standby, the PID, the system ID, and the timeline, which is the first
+ * eight hexadecimal digits of the WAL file's name.
+ */
 const setupSql = `SELECT set_config(name, value, false) FROM (VALUES ${Object.entries(settings)
   .map(([name, value]) => `('${name}', '${value}')`)
   .join(', ')}) AS required (name, value) WHERE current_setting(name, true) IS NOT NULL;
@@ -42,7 +47,8 @@ const setupSql = `SELECT set_config(name, value, false) FROM (VALUES ${Object.en
 /**
  * Returns true if a notice means that the response cannot be trusted. The main case is "canceling wait for synchronous
  * replication": the commit is then visible but could be lost in a failover. This checks the code, because the message
- * is localized. `GetNewTransactionId` only warns that transaction IDs are running out.
+ * is localized: class 01 is a warning, and class 57 an operator's intervention. `GetNewTransactionId` only warns that
+ * transaction IDs are running out.
  */
 export const invalidatesResponse = ({
   code = '',

@@ -1,6 +1,12 @@
+// The SQL of the log. tables.ts describes the tables. Callers read the results by position, so the order of the columns
+// matters. The head is the single row of `log_head`, which records where the log ends. In every statement, the alias
+// `h` is that row, and `e` is a row of `log_entries`. A server is a primary's identity, from `formatServer`.
 import type { Statement } from './prepared-query';
 
-/** Sets the cluster ID and the log's first index, unless another replica already has. */
+/**
+ * Sets the cluster ID and the log's first index, unless another replica already has. $1 is the format of the tables,
+ * $2 the cluster ID, $3 the index before the first entry, and $4 the server.
+ */
 export const initializeLog: Statement = {
   name: 'begin',
   text: `INSERT INTO log_head (id, format, cluster_id, last_index, last_batch, previous_index, previous_batch, last_at, server, term)
@@ -15,7 +21,8 @@ export const readHead: Statement = {
 /**
  * Appends a batch. The lock on the head row makes index order match commit order, so a commit that a standby has
  * confirmed also covers all earlier entries. Appends nothing if the primary has changed or the database belongs to
- * another cluster.
+ * another cluster. $1 is the number of commands, $2 the batch ID, $3 the packed commands, $4 the server, and $5 the
+ * cluster ID.
  */
 export const appendBatch: Statement = {
   name: 'append',
@@ -33,7 +40,8 @@ export const appendBatch: Statement = {
 /**
  * Skips $1 indexes after a failover, because the failover may have lost entries whose indexes clients have already
  * seen. Counts from $4, the highest index that this replica has exposed, if the log ends before it. An index that a
- * client has seen must never be reused for a different entry.
+ * client has seen must never be reused for a different entry. $2 is the batch ID, and $3 the current server. Does
+ * nothing if the head already names that server and has reached $4.
  */
 export const skipIndexes: Statement = {
   name: 'skip',
@@ -60,7 +68,7 @@ const headWithWalMessage = `log_head h CROSS JOIN pg_logical_emit_message(true, 
 /**
  * If the log still ends at this replica's position, an earlier commit has already made all entries durable, and this
  * commit only has to prove that there is no other primary. The standby's acknowledgement of receipt proves that, so
- * the commit need not wait for the standby's disk.
+ * the commit need not wait for the standby's disk. The position is index $1 in batch $2.
  */
 const relaxedCommit = `CASE WHEN h.last_index = $1::bigint AND h.last_batch = $2::bigint
     THEN set_config('synchronous_commit', 'remote_write', true) END`;
@@ -68,7 +76,8 @@ const relaxedCommit = `CASE WHEN h.last_index = $1::bigint AND h.last_batch = $2
 /**
  * A read barrier that returns the head and the entries that this replica lacks. A SELECT alone proves nothing, because
  * a deposed primary would answer it too. Emitting a WAL message makes it a transaction whose commit a standby must
- * confirm, which also confirms everything that the SELECT saw.
+ * confirm, which also confirms everything that the SELECT saw. $1 and $2 are the last index and batch ID that this
+ * replica has received, and $3 is the maximum number of batches.
  */
 export const confirm: Statement = {
   name: 'confirm',
@@ -84,7 +93,7 @@ export const confirmHead: Statement = {
   text: `SELECT ${headColumns}, ${relaxedCommit} FROM ${headWithWalMessage} WHERE h.id = 1`,
 };
 
-/** Fetches entries up to an index that is known to be committed. */
+/** Fetches at most $3 batches after index $1, up to index $2, which is known to be committed. */
 export const fetchEntries: Statement = {
   name: 'fetch',
   text: `SELECT ${entryColumns} FROM log_entries e WHERE last_index > $1::bigint AND last_index <= $2::bigint
@@ -114,7 +123,7 @@ export const findBackend: Statement = {
   text: "SELECT 1 FROM pg_stat_activity WHERE pid = $1::integer AND state <> 'idle'",
 };
 
-/** Assigns the lease to a replica, unless another one got it first. */
+/** Assigns the lease to member $1, unless the term is no longer $2 because another replica got it first. */
 export const assignLease: Statement = {
   name: 'lease',
   text: `UPDATE log_head SET holder = $1, term = term + 1 WHERE id = 1 AND term = $2::bigint AND holder IS DISTINCT FROM $1

@@ -31,6 +31,7 @@ export class UnstableLog {
     this.offsetInProgress = offset;
   }
 
+  /** The index after the last entry. */
   get next(): number {
     return this.offset + this.entries.length - this.head;
   }

@@ -19,7 +19,7 @@ interface MemberState {
 }
 
 /** Where a read's result goes: to a caller on this member, or back to a follower's batch. */
-type Origin = { readonly id: number } | { readonly from: MemberId; readonly context: number };
+type Origin = { readonly id: number } | { readonly from: MemberId; readonly batchId: number };
 
 interface WaitingRead {
   readonly origin: Origin;
@@ -29,11 +29,12 @@ interface WaitingRead {
 }
 
 interface Batch {
-  readonly context: number;
+  readonly batchId: number;
   readonly ids: readonly number[];
   readonly sentAt: number;
 }
 
+/** The random part and the counter of a batch ID get 26 bits each, so that the ID is a safe integer (53 bits). */
 const batchCounterRange = 2 ** 26;
 
 /**
@@ -42,6 +43,9 @@ const batchCounterRange = 2 ** 26;
  * anything the read could miss. Heartbeats carry a round number, a counter that never repeats on this leader.
  * A follower sends its reads to the leader in batches. A batch ID combines a random number chosen at boot with a
  * counter, so that a late response from before a restart cannot be mistaken for a current one.
+ *
+ * Messages carry both numbers in a field named `context`: the round in a heartbeat and its response (0 for none), and
+ * the batch ID in a `read-index` message and its response.
  */
 export class ReadIndex {
   private lastId = 0;
@@ -59,6 +63,7 @@ export class ReadIndex {
   /** A follower's reads that will go out with the next batch, and its unanswered batches. */
   private unsentReadIds: number[] = [];
   private batches: Batch[] = [];
+  /** The ID of the last batch that was sent. */
   private context: number;
 
   constructor(
@@ -78,12 +83,12 @@ export class ReadIndex {
   }
 
   /** Handles a follower's batch. A member that is not the leader ignores it, and the follower retries. */
-  onRequest({ from, context }: ReadIndexMessage): void {
-    if (this.member.role === 'leader') this.accept({ from, context });
+  onRequest({ from, context: batchId }: ReadIndexMessage): void {
+    if (this.member.role === 'leader') this.accept({ from, batchId });
   }
 
-  onResponse({ context, index }: ReadIndexResponse): void {
-    const position = this.batches.findIndex((batch) => batch.context === context);
+  onResponse({ context: batchId, index }: ReadIndexResponse): void {
+    const position = this.batches.findIndex((batch) => batch.batchId === batchId);
     if (position < 0) return;
     for (const id of this.batches.splice(position, 1)[0]!.ids) this.readStates.push({ id, index });
   }
@@ -110,9 +115,9 @@ export class ReadIndex {
     return round;
   }
 
-  onHeartbeatResponse({ from, context }: HeartbeatResponse): void {
-    if (context === 0) return;
-    this.acknowledge(from, context);
+  onHeartbeatResponse({ from, context: round }: HeartbeatResponse): void {
+    if (round === 0) return;
+    this.acknowledge(from, round);
     this.confirm();
   }
 
@@ -120,6 +125,8 @@ export class ReadIndex {
   confirm(): void {
     const round = jointIndex(this.member.configuration, (member) => this.ackedRounds.get(member) ?? 0);
     if (round <= this.confirmedRound) return;
+    // A round that has not been sent is never confirmed, whatever the responses claim. Otherwise the reads that wait
+    // for it would be answered without a heartbeat that was sent after they arrived.
     this.confirmedRound = Math.min(round, this.nextRound - 1);
     const end = this.readsAwaitingRound.findIndex((read) => read.round > this.confirmedRound);
     for (const { origin, index } of this.readsAwaitingRound.splice(0, end < 0 ? this.readsAwaitingRound.length : end))
@@ -134,7 +141,7 @@ export class ReadIndex {
   sendBatch(to: MemberId, now: number): void {
     const { id: from, term } = this.member;
     this.context++;
-    this.batches.push({ context: this.context, ids: this.unsentReadIds, sentAt: now });
+    this.batches.push({ batchId: this.context, ids: this.unsentReadIds, sentAt: now });
     this.unsentReadIds = [];
     this.member.send({ type: 'read-index', from, to, term, context: this.context });
   }
@@ -187,7 +194,7 @@ export class ReadIndex {
     if ('id' in origin) this.readStates.push({ id: origin.id, index });
     else {
       const { id: from, term } = this.member;
-      this.member.send({ type: 'read-index-response', from, to: origin.from, term, context: origin.context, index });
+      this.member.send({ type: 'read-index-response', from, to: origin.from, term, context: origin.batchId, index });
     }
   }
 

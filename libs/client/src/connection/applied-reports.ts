@@ -30,6 +30,7 @@ export class AppliedReports {
   #hasUnreportedChange = false;
   /** Whether the next report must not wait for the random delay. */
   #isUrgent = false;
+  /** True from the scheduling of a report until its request has ended. `#scheduleNext` then handles later changes. */
   #isScheduled = false;
   #isSending = false;
   #cancelTimer: () => void = () => undefined;
@@ -72,14 +73,18 @@ export class AppliedReports {
     return this.runtime.signalSource?.page?.isUnusable ? { 'X-Config-Metrics': 'unusable' } : {};
   }
 
+  /** Whether the service that `cg agent` runs cannot take traffic. Reported only if the agent takes turns. */
   get #isUnready(): boolean {
     const { service } = this.runtime;
     return service?.takesTurns === true && service.isUnready?.() === true;
   }
 
-  /** Repeats the failures, the unread keys and the service, because only the node with the stream keeps them. */
+  /**
+   * Reports the failures, the configs that wait for a restart and the agent's service again, because only the node with
+   * the stream keeps them.
+   */
   onNewStream(): void {
-    // Until this report, the node counts the instance as ready, and may give another one a turn.
+    // Until this report, the node counts the instance as ready, and may give another one a turn to restart.
     if (this.#isUnready) return this.sendReport();
     const hasService = this.serviceFields().service !== undefined;
     if (this.failures.latest.length > 0 || this.restarts.hasUnreadKeys || hasService) this.scheduleReport();
@@ -103,6 +108,7 @@ export class AppliedReports {
    */
   async reportLeaving(): Promise<void> {
     this.stop();
+    // `stop` has aborted the usual signal, so this report needs one that never aborts.
     const { signal } = new AbortController();
     // A rollout counts a lost instance against the candidate, so try other nodes too.
     const nodes = this.nodes.fromCurrent().slice(0, maxLeaveAttempts);

@@ -54,25 +54,34 @@ export interface ConnectionDependencies {
 
 /**
  * Keeps the values up to date until stopped, by streaming changes or by polling where streams do not work. It runs a
- * single loop, so there is never more than one connection or attempt at a time.
+ * single loop, so there is never more than one connection or attempt at a time. A round is one attempt per node.
+ *
+ * Failure policy:
+ * - A stream ends: reconnect after a backoff. The client keeps its node only if the node closed a stable stream.
+ * - The API key may be at fault: reload the key. If it has changed, retry the same node after a backoff.
+ * - The key is limited to other configs, or every node rejects it: warn once, and retry every 30 to 60 seconds.
+ * - HTTP 429: try the next node after `Retry-After` or the backoff, whichever is longer.
+ * - Any other error: try the next node immediately, and back off after a whole round has failed.
+ * - A round fails in which a node could not decrypt a secret: read the other configs before the next round.
+ * - No stream delivers data for two minutes: poll every ten seconds, and try a stream every five minutes.
  */
 export class Connection {
   #lastStreamActivityAt: number;
   #nextStreamAttemptAt = 0;
   /**
-   * True if no node has responded since the last stream was lost. The client then cannot tell a node outage from a
-   * proxy that blocks streams.
+   * Whether the next successful poll is followed by a stream attempt, instead of a warning about a proxy. It is set
+   * when a stream works and when the nodes are unavailable, because a missing stream may then be due to an outage.
    */
-  #wasDisconnected = true;
+  #retriesStreamAfterPoll = true;
   /**
    * The nodes that rejected the API key on their last attempt. One rejection is not conclusive, because a freshly
    * installed node does not know any keys yet.
    */
   readonly #rejectingNodes = new Set<URL>();
-  /** The last node that could not decrypt a secret in the current round of attempts (one attempt per node). */
+  /** The last node that could not decrypt a secret in the current round. */
   #decryptionFailure: { readonly node: URL; readonly reason: string } | undefined;
-  /** The last warning about the API key or a proxy, cleared once a stream works. */
-  #lastWarning: string | undefined;
+  /** Whether `#warnOnce` has logged a warning since a stream last worked. */
+  #hasWarned = false;
   #outageLoggedAt = -Infinity;
 
   constructor(private readonly deps: ConnectionDependencies) {
@@ -101,14 +110,15 @@ export class Connection {
     const { stream, nodes, values, apiKey, backoff, clock, onNewKey } = this.deps;
     const startedAt = clock.now();
     const node = nodes.current;
-    const end = await stream.watch(node, signal, () => {
+    const onStreamActivity = (): void => {
       this.#lastStreamActivityAt = clock.now();
-      this.#wasDisconnected = true;
-      this.#lastWarning = undefined;
+      this.#retriesStreamAfterPoll = true;
+      this.#hasWarned = false;
       this.#decryptionFailure = undefined;
       this.#rejectingNodes.clear();
       if (apiKey.markAccepted()) onNewKey();
-    });
+    };
+    const end = await stream.watch(node, signal, onStreamActivity);
     const hasConfirmedValues = values.confirmedAt >= startedAt;
     if (!hasConfirmedValues && !signal.aborted) this.#warnAboutOutage(`${node.origin} ${streamEndReasons[end]}`);
     const wasStable = clock.now() - startedAt >= minStableStreamMs;
@@ -135,36 +145,50 @@ export class Connection {
     applyRead(values, update, indexBeforeRead);
     onPoll();
     if (apiKey.markAccepted()) onNewKey();
-    if (this.#wasDisconnected) this.#nextStreamAttemptAt = 0;
+    if (this.#retriesStreamAfterPoll) this.#nextStreamAttemptAt = 0;
     else
-      this.#warn(
+      this.#warnOnce(
         'Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead.',
       );
-    this.#wasDisconnected = false;
+    this.#retriesStreamAfterPoll = false;
     return pollIntervalMs * (0.8 + 0.2 * random());
   }
 
+  /** Applies the failure policy to an attempt that threw. Resolves with the delay before the next one. */
   async #handleFailure(error: unknown, signal: AbortSignal): Promise<number> {
     if (signal.aborted) return 0;
     const { nodes, apiKey, backoff } = this.deps;
     const message = error instanceof Error ? error.message : String(error);
-    // A gateway may check API keys too, so any 401 is a reason to look for a new key.
-    const isDenied = isNotPermitted(error) || (error instanceof NodeResponseError && error.status === 401);
-    if (isDenied && (await apiKey.reload())) return backoff.nextDelayMs();
-    if (isNotPermitted(error) || hasNodeStatus(error, 401)) this.#rejectingNodes.add(nodes.current);
+    if (mayNeedNewKey(error) && (await apiKey.reload())) return backoff.nextDelayMs();
+    if (isKeyRejectedByNode(error)) this.#rejectingNodes.add(nodes.current);
     else this.#rejectingNodes.delete(nodes.current);
-    if (isNotPermitted(error) || this.#rejectingNodes.size === nodes.count) {
-      nodes.advance();
-      this.#warn(`The API key was rejected, so the values are no longer updated: ${message}`);
-      return rejectedKeyDelayMs * (1 + this.deps.random());
-    }
+    const isRejectionConclusive = isNotPermitted(error) || this.#rejectingNodes.size === nodes.count;
+    return isRejectionConclusive ? this.#onKeyRejected(message) : this.#failOver(error, message, signal);
+  }
+
+  /** Returns the delay before the next attempt. */
+  #onKeyRejected(message: string): number {
+    this.deps.nodes.advance();
+    this.#warnOnce(`The API key was rejected, so the values are no longer updated: ${message}`);
+    return rejectedKeyDelayMs * (1 + this.deps.random());
+  }
+
+  /** Moves on to the next node. Returns the delay before the next attempt. */
+  #failOver(error: unknown, message: string, signal: AbortSignal): number | Promise<number> {
+    const { nodes, backoff } = this.deps;
     if (isSecretsKeyMissing(error)) this.#decryptionFailure = { node: nodes.current, reason: message };
-    this.#wasDisconnected ||= !(error instanceof NodeResponseError) || isSecretsKeyMissing(error);
+    const isNodeUnavailable = !(error instanceof NodeResponseError) || isSecretsKeyMissing(error);
+    if (isNodeUnavailable) this.#retriesStreamAfterPoll = true;
     nodes.advance();
     if (!this.#decryptionFailure) this.#warnAboutOutage(message);
     if (error instanceof NodeResponseError && error.status === 429)
       return Math.max(error.retryAfterMs, backoff.nextDelayMs());
-    if (!nodes.allTried) return 0;
+    return nodes.allTried ? this.#endFailedRound(signal) : 0;
+  }
+
+  /** Returns the delay before the next round. */
+  #endFailedRound(signal: AbortSignal): number | Promise<number> {
+    const { nodes, backoff } = this.deps;
     nodes.beginRound();
     const decryptionFailure = this.#decryptionFailure;
     this.#decryptionFailure = undefined;
@@ -202,12 +226,20 @@ export class Connection {
     warn(`Cannot watch any node, so the values are becoming stale: ${reason}`);
   }
 
-  #warn(message: string): void {
-    if (this.#lastWarning !== undefined) return;
-    this.#lastWarning = message;
+  /** Logs only the first warning about the API key or a proxy, until a stream works again. */
+  #warnOnce(message: string): void {
+    if (this.#hasWarned) return;
+    this.#hasWarned = true;
     this.deps.warn(message);
   }
 }
+
+/** A gateway may check API keys too, so any 401 is a reason to look for a new key. */
+const mayNeedNewKey = (error: unknown): boolean =>
+  isNotPermitted(error) || (error instanceof NodeResponseError && error.status === 401);
+
+/** Unlike `mayNeedNewKey`, this ignores a gateway's 401, which does not show that the nodes reject the key. */
+const isKeyRejectedByNode = (error: unknown): boolean => isNotPermitted(error) || hasNodeStatus(error, 401);
 
 export function describeUnavailable(keys: readonly string[], reason: string): string {
   return `The nodes cannot serve ${listKeys(keys)}. These configs are not updated until SECRETS_KEYS is corrected: ${reason}`;

@@ -235,17 +235,18 @@ function resolveProxies(
   warn: (message: string) => void,
 ): ReadonlyMap<URL, URL> {
   if (proxy === null) return new Map();
-  const explicit =
-    proxy === undefined
-      ? undefined
-      : (isNonEmptyString(proxy) && parseProxy(proxy)) ||
-        rejectOption('proxy', proxy, 'a URL such as http://proxy:3128, or null');
+  const explicit = proxy === undefined ? undefined : parseProxyOption(proxy);
   const proxies = new Map<URL, URL>();
   for (const url of urls) {
     const proxyUrl = explicit ?? proxyFromEnvironment(url, warn);
     if (proxyUrl) proxies.set(url, proxyUrl);
   }
   return proxies;
+}
+
+function parseProxyOption(proxy: unknown): URL {
+  const url = isNonEmptyString(proxy) ? parseProxy(proxy) : undefined;
+  return url ?? rejectOption('proxy', proxy, 'a URL such as http://proxy:3128, or null');
 }
 
 /** An unusable proxy variable only causes a warning, because it may be meant for other programs. */

@@ -31,7 +31,7 @@ export class CandidateFeed {
   }
 
   onCandidates(data: string): void {
-    this.trials.offer(parseOffers(data, this.name));
+    this.trials.setOffers(parseOffers(data, this.name));
     this.#confirm(0);
   }
 

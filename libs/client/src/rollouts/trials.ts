@@ -1,9 +1,14 @@
 // Decides which candidates this instance uses. A candidate is a new value that a rollout tries on some instances.
 //
-// An offer is a node's request to take part in a rollout. It has the JSON text of each candidate (`texts`), or none if
-// the instance is only a control. An attempt is one run of a rollout, until it finishes or halts. Nodes give it one
-// number for controls and another for holders. A trial is this instance's part under one number. It takes the
-// candidates once the service's validators have passed them, and returns to the published values when it is:
+// - A holder is an instance that gets the candidates. A control gets none, and only reports its health for comparison.
+// - An offer is a node's request to take part in a rollout. It has the JSON text of each candidate (`texts`), or none
+//   for a control.
+// - An attempt is one run of a rollout, until it finishes or halts. It has one number for holders and another for
+//   controls.
+// - A trial is this instance's part in a rollout under one attempt number. It keeps the latest offer with that number.
+//
+// A trial takes the candidates once the service's validators have passed them. It returns to the published values when
+// it is:
 //
 // - withdrawn: the node no longer offers it, because the rollout has finished or was halted
 // - rejected: a validator or listener has failed, or the service has rejected a candidate. This halts the rollout
@@ -34,12 +39,13 @@ export interface Trial {
 /** Ended trials are remembered, because a node that lags behind may offer one again. */
 const maxEndedTrials = 100;
 
-const attemptOf = ({ id, attempt }: RolloutOffer): string => `${id}/${attempt}`;
+const trialIdOf = ({ id, attempt }: RolloutOffer): string => `${id}/${attempt}`;
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 export class Trials {
-  // Both maps are keyed by `attemptOf`.
-  #offered = new Map<string, Trial>();
+  /** The trials of the latest offers, by `trialIdOf`. */
+  #current = new Map<string, Trial>();
+  /** The trials that were rejected or dropped, by `trialIdOf`, oldest first. Some may still be in `#current`. */
   readonly #ended = new Map<string, Trial>();
   readonly #validators = new Map<string, Set<Validator>>();
   #onChange: () => void = () => undefined;
@@ -51,7 +57,7 @@ export class Trials {
 
   /** The trials of all current offers, including those that were rejected or dropped. */
   get all(): readonly Trial[] {
-    return [...this.#offered.values()];
+    return [...this.#current.values()];
   }
 
   /** Whether any of the offer's candidates differs from the published value. */
@@ -64,24 +70,24 @@ export class Trials {
     this.#onChange = callback;
   }
 
-  /** Replaces all offers. */
-  offer({ index, offers }: RolloutOffers): void {
-    if (offers.length === 0 && this.#offered.size === 0) return;
+  /** Replaces all offers. A trial whose offer is missing from the list is withdrawn. */
+  setOffers({ index, offers }: RolloutOffers): void {
+    if (offers.length === 0 && this.#current.size === 0) return;
     // A service can confirm the values that it has applied by their log index (`reportApplied`). The candidates need a
     // later index than the previous change, or a confirmation of that change would count for them too.
     this.values.advanceTo(index);
-    const previous = this.#offered;
+    const previous = this.#current;
     const changed: Trial[] = [];
-    this.#offered = new Map();
+    this.#current = new Map();
     for (const offer of offers) {
-      const known = previous.get(attemptOf(offer)) ?? this.#ended.get(attemptOf(offer));
+      const known = previous.get(trialIdOf(offer)) ?? this.#ended.get(trialIdOf(offer));
       const trial: Trial = known ?? { offer, candidates: new Map(), index, isRead: false };
       // Within one trial, only the rotation of a secret changes a candidate. None is ever removed, because an offer
       // without candidates (to a control, or after a halt) has a different attempt number.
       const hasSameCandidates = known && [...offer.texts].every(([key, text]) => known.offer.texts.get(key) === text);
-      // An unchanged offer keeps its `texts` object, by which a running validation sees that it is still current.
+      // An unchanged offer keeps its `texts` object, because `#validateAndTake` detects a replacement by identity.
       trial.offer = hasSameCandidates ? { ...offer, texts: known.offer.texts } : offer;
-      this.#offered.set(attemptOf(offer), trial);
+      this.#current.set(trialIdOf(offer), trial);
       if (!hasSameCandidates && !trial.end) changed.push(trial);
     }
     for (const trial of changed) this.#validateAndTake(trial);
@@ -90,7 +96,7 @@ export class Trials {
 
   withdrawAll(): void {
     // Index 0 leaves the log index as it is.
-    this.offer({ index: 0, offers: [] });
+    this.setOffers({ index: 0, offers: [] });
   }
 
   /** Returns false if the key has no candidate. */
@@ -185,9 +191,9 @@ export class Trials {
     if (trial.end) return;
     trial.end = end;
     trial.candidates = new Map();
-    this.#ended.set(attemptOf(trial.offer), trial);
-    const oldestAttempts = [...this.#ended.keys()].slice(0, -maxEndedTrials);
-    for (const attempt of oldestAttempts) this.#ended.delete(attempt);
+    this.#ended.set(trialIdOf(trial.offer), trial);
+    const oldestIds = [...this.#ended.keys()].slice(0, -maxEndedTrials);
+    for (const id of oldestIds) this.#ended.delete(id);
     // The reason of a rejection is logged, because the server withholds it if it may quote a secret.
     const keys = [...trial.offer.texts.keys()].join(', ');
     this.warn(
@@ -197,6 +203,7 @@ export class Trials {
     );
   }
 
+  /** Makes reads return the candidates that the current trials have taken. */
   #apply(): void {
     this.values.setCandidates(new Map(this.all.flatMap(({ candidates }) => [...candidates])));
     this.#onChange();

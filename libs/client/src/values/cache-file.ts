@@ -23,6 +23,7 @@ interface CacheHeader {
   readonly hash: string;
 }
 
+/** Identifies the API key that the values were read with, so that another project's client does not use them. */
 type Owner = Required<Pick<CacheHeader, 'apiKey' | 'project'>>;
 
 export type CacheCheck = (configs: LiveValues['configs']) => boolean;
@@ -131,14 +132,20 @@ export class CacheFile {
       throw new Error(
         'it was written with another API key, which may belong to a different project or permit other configs',
       );
-    const missingKeys =
-      header.keys === null ? [] : (this.keys ?? ['the whole project']).filter((key) => !header.keys?.includes(key));
+    const missingKeys = this.#findMissingKeys(header);
     if (missingKeys.length > 0) throw new Error(`it does not include ${missingKeys.join(', ')}`);
     const configs = parseProject(body).filter(({ key }) => this.keys === null || this.keys.includes(key));
     const { index } = JSON.parse(body) as { readonly index: number };
     const ageMs = Math.max(0, this.clock.date() - header.currentAt);
     const { project } = await this.#identify();
     return { index, configs, ageMs, project };
+  }
+
+  /** Lists what this client loads but the file lacks, for an error message. Null stands for the whole project. */
+  #findMissingKeys({ keys: cachedKeys }: CacheHeader): readonly string[] {
+    if (cachedKeys === null) return [];
+    const requiredKeys = this.keys ?? ['the whole project'];
+    return requiredKeys.filter((key) => !cachedKeys.includes(key));
   }
 
   async #identify(): Promise<Owner> {

@@ -3,6 +3,7 @@
 // A read returns the config's candidate, a value that a rollout is trying, if there is one. Otherwise it returns the
 // published value or the default, with any local overrides. The nodes judge a change only by the instances that use it,
 // so `ReadKeys` records the configs that were ever read, and `StartupReads` those read only at startup.
+// `StartupReads` sets a value's `isRecorded` flag when further reads of that value need no such bookkeeping.
 import type { Clock } from '../common/clock';
 import { ConfigStore, type StoredChanges } from './config-store';
 import { ConfigValue } from '../common/config-value';
@@ -57,7 +58,7 @@ export class LiveValues {
   });
   readonly #readKeys = new ReadKeys();
   /** The monotonic time at which the values were last known to be current. */
-  #currentAt = -Infinity;
+  #confirmedAt = -Infinity;
   #source: Source = 'defaults';
   /** The log index of the latest change to these values. Later indexes only affected other configs. */
   lastChangeIndex = 0;
@@ -73,6 +74,7 @@ export class LiveValues {
   readonly finishedCandidates: Map<string, ConfigValue> = new Map();
   /** A listener can reject a candidate. The queue makes the other listeners see the candidate before its removal. */
   readonly #queuedCandidateChanges: StoredChanges[] = [];
+  /** Caches the result of the local overrides for each stored value, so that reads return the same object. */
   readonly #overridden = new WeakMap<ConfigValue, ConfigValue>();
   #beforeListeners: () => void = () => undefined;
   #onChange: () => void = () => undefined;
@@ -103,11 +105,11 @@ export class LiveValues {
   }
 
   get confirmedAt(): number {
-    return this.#currentAt;
+    return this.#confirmedAt;
   }
 
   get ageMs(): number {
-    return this.clock.now() - this.#currentAt;
+    return this.clock.now() - this.#confirmedAt;
   }
 
   get configs(): ReadonlyMap<string, ConfigValue> {
@@ -133,14 +135,17 @@ export class LiveValues {
     return this.#store.get(key);
   }
 
-  /** Like `find`, but counts as using the config. It does not show which text the service runs with. */
+  /** Like `find`, but counts as using the config. `StartupReads` ignores it, so it does not affect pending restarts. */
   inspectPublished(key: string): ConfigValue | undefined {
     const value = this.#store.get(key);
     if (!value?.isRecorded) this.#readKeys.add(key, value !== undefined);
     return value;
   }
 
-  /** Returns the published value for the service to use. While there is a candidate, the service runs with that. */
+  /**
+   * Returns the published value for the service to use. While the config has a candidate, `StartupReads` ignores this
+   * read, because the service runs with the candidate.
+   */
   readPublished(key: string): ConfigValue | undefined {
     const value = this.inspectPublished(key);
     if (!this.isCandidate(key)) this.#recordRead(key, value);
@@ -207,7 +212,7 @@ export class LiveValues {
     this.lastChangeIndex = index;
     this.project = project;
     this.#source = 'cache';
-    this.#currentAt = this.clock.now() - ageMs;
+    this.#confirmedAt = this.clock.now() - ageMs;
   }
 
   /**
@@ -244,7 +249,9 @@ export class LiveValues {
   replacePartial({ configs, unavailable, ageMs, project }: PartialValues): void {
     const isSameProject = this.project === project;
     const isFallback = this.project === undefined;
-    const retainedConfigs = (isSameProject || isFallback ? unavailable : []).flatMap((key) => {
+    // Another project's value must not stand in for an unavailable config.
+    const retainedKeys = isSameProject || isFallback ? unavailable : [];
+    const retainedConfigs = retainedKeys.flatMap((key) => {
       const existing = this.configs.get(key);
       return existing
         ? [{ key, version: existing.version ?? 0, text: existing.text, hasSecrets: existing.hasSecrets }]
@@ -278,11 +285,12 @@ export class LiveValues {
   /** Records that the node's last message was current `ageMs` ago. */
   markCurrent(ageMs: number): void {
     this.#source = 'live';
-    this.#currentAt = Math.max(this.#currentAt, this.clock.now() - ageMs);
+    this.#confirmedAt = Math.max(this.#confirmedAt, this.clock.now() - ageMs);
   }
 
   #replace({ index, configs, ageMs, project }: ProjectValues): StoredChanges {
-    if (index < this.index || (this.project !== undefined && this.project !== project)) {
+    const isDifferentHistory = index < this.index || (this.project !== undefined && this.project !== project);
+    if (isDifferentHistory) {
       this.generation += 1;
       this.finishedCandidates.clear();
     }
@@ -291,7 +299,7 @@ export class LiveValues {
     this.project = project;
     this.unavailable = [];
     this.#source = 'live';
-    this.#currentAt = this.clock.now() - ageMs;
+    this.#confirmedAt = this.clock.now() - ageMs;
     return changes;
   }
 

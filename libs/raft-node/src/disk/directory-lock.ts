@@ -51,6 +51,7 @@ export async function lockDirectory(
     world: currentNamespace(),
   };
   const startedAt = performance.now();
+  // Waiting for an owner that may be exiting does not count as an attempt.
   for (let attempt = 0; attempt < 5;) {
     if (createExclusively(path, self)) return startHeartbeat(path, self, onLost);
     const owner = readOwner(path);
@@ -121,6 +122,7 @@ export function watchLock(
     owner.pid === process.pid &&
     owner.started === (processStartTime(process.pid) ?? '') &&
     owner.world === currentNamespace();
+  // The empty token matches no owner, so a lock that belongs to another process is reported as lost.
   const watch = new LockWatch(path, isOurs ? owner.token : '', onLost);
   watch.check();
   return watch;
@@ -148,6 +150,7 @@ export class LockWatch {
     if (!this.check()) throw new DirectoryInUse(`This process no longer holds the lock ${this.path}.`);
   }
 
+  /** Reads the lock file, and returns whether this process still holds the lock. Calls `onLost` once if not. */
   check(): boolean {
     if (this.isLost) return false;
     const now = performance.now();
@@ -214,6 +217,7 @@ async function isAlive(path: string, owner: LockOwner): Promise<boolean> {
   return started !== undefined && started === owner.started;
 }
 
+/** Watches the lock file until it is touched or counts as stale. `isSameClock` is false for another host. */
 async function hasHeartbeat(path: string, isSameClock = true): Promise<boolean> {
   const timeoutMs = isSameClock ? STALE_AFTER_MS : REMOTE_STALE_AFTER_MS;
   const maxAgeMs = isSameClock ? STALE_AFTER_MS : ABANDONED_MS;
@@ -244,6 +248,7 @@ function mtimeOf(path: string): number | undefined {
 export function processStartTime(pid: number): string | undefined {
   try {
     const stat = fs.readFileSync(`/proc/${pid}/stat`, 'latin1');
+    // The fields after the command name, which may contain spaces: 0 is the state (Z for a zombie), 19 the start time.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     return fields[0] === 'Z' ? undefined : fields[19];
   } catch {

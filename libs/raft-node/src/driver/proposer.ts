@@ -61,12 +61,17 @@ const definiteRejections = new Set<string>([
 /**
  * Gets this node's proposals into the leader's log, locally or over the network, and retries until one attempt is
  * applied here or the deadline passes. On the leader, it also accepts proposals forwarded by followers.
+ *
+ * `pending` holds each proposal until it has a result, and `queue` holds those that wait for their next `Attempt`. A
+ * proposal's `mayBeLogged` is set once an attempt has an unknown outcome. It then cannot fail with an error that
+ * promises that nothing was written.
  */
 export class Proposer<Result> {
   readonly pending: PendingProposals<Result>;
   private queue: PendingProposal<Result>[] = [];
   private forwardedRequests: ForwardedRequest[] = [];
   private lastTimestamp = 0;
+  /** The requests that forward proposals from this node to the leader. `forwardedRequests` are the incoming ones. */
   private requests = { inFlight: 0, lastSentAt: 0 };
   private appliedTerm = 0;
 
@@ -196,6 +201,7 @@ export class Proposer<Result> {
     return due;
   }
 
+  /** If the batch is rejected as `overloaded`, tries its proposals one by one, because some may still fit. */
   private appendLocal(batch: readonly PendingProposal<Result>[]): void {
     if (batch.length === 0) return;
     const proposal = this.append(batch.map(commandForNextAttempt));
@@ -246,6 +252,7 @@ export class Proposer<Result> {
         for (const [position, pending] of batch.entries()) {
           if (!isCurrent(pending)) continue;
           pending.attempt = { state: 'appended', index: index + position, term };
+          // A later term was applied while the response was under way, so `onTermReached` has missed this attempt.
           if (term < this.appliedTerm) this.retry(pending, true);
         }
       },

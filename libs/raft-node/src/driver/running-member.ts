@@ -85,7 +85,14 @@ const MAX_INFLIGHT_BYTES = 8 << 20;
 /** The maximum amount of data encoded and sent in one message to a member that is far behind. */
 const MAX_MESSAGE_BYTES = 256 << 10;
 
-/** A running Raft member: the core, plus the components that carry out its decisions. */
+/**
+ * A running Raft member: the core (`node`), which does no I/O, plus the components that carry out its decisions.
+ *
+ * Messages, ticks and proposals change the core and schedule a turn of `CoreLoop`. A turn calls `flushInput`, and then
+ * `process` for each `Ready`, which is the core's output. `process` hands writes to `LogWriter`, messages to the
+ * transport, and committed entries to `ApplyQueue`, which calls the consumer (the state machine). On a leader,
+ * `BatchGate` holds proposals back while a batch is in flight, so that they share the next one.
+ */
 export class RunningMember<Result> {
   readonly node: RawNode;
   readonly loop: CoreLoop;
@@ -105,6 +112,7 @@ export class RunningMember<Result> {
   private readonly clockGuard: ClockGuard;
   /** The index up to which the database is durable. See `release`. */
   private releasedIndex = 0;
+  /** The consumer's applied index at startup. It was loaded from the database, so it is durable too. */
   private readonly bootIndex: number;
 
   constructor(private readonly options: MemberOptions<Result>) {
@@ -328,6 +336,7 @@ export class RunningMember<Result> {
   private updateView({ softState, hardState }: Ready): void {
     const { view } = this.options;
     const currentState = softState ?? { role: view.role, leader: view.leader };
+    // The rest is needed only if the leadership has changed.
     if (!view.update(currentState, hardState?.term ?? view.term)) return;
     this.batchGate.open();
     this.proposer.onLeaderChange();

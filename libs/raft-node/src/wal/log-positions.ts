@@ -29,6 +29,7 @@ const MAX_EXTENT_BYTES = 64 << 10;
  */
 export class LogPositions {
   private extents: Extent[] = [];
+  /** The index at which each term starts, in order. */
   private terms: { firstIndex: number; readonly term: number }[] = [];
 
   firstIndex: number;
@@ -72,6 +73,7 @@ export class LogPositions {
     this.addToExtent(index, location);
   }
 
+  /** Extends the last extent if the entry is in its last frame, or in the next frame and that still fits. */
   private addToExtent(index: number, location: FrameLocation): void {
     const last = this.extents.at(-1);
     const isContiguous =

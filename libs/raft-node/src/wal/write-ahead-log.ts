@@ -22,6 +22,9 @@ export const DEFAULT_WAL_OPTIONS: WalOptions = { segmentBytes: 16 << 20, frameBy
  * The write-ahead log. It is synchronous and uses no clock or timer. `append` only buffers; `sync` writes everything
  * buffered and makes it durable. The getters reflect only durable state. After an error in `sync`, `seal` or `compact`,
  * every write throws LogPoisoned and the process must exit.
+ *
+ * The log is a sequence of files, the segments. Each batch of records is written and synced as one frame (frame.ts),
+ * which names the checksum of the previous frame. An extent is a run of frames with consecutive entries.
  */
 export class WriteAheadLog {
   private readonly pending: PendingBatches;
@@ -202,9 +205,12 @@ export class WriteAheadLog {
    * them all, or null if there are none.
    */
   seal(index: number): number | null {
+    // The number of segments to remove. If the active one is among them, a new one must take its place.
     const count = this.segments.findLastIndex(({ lowestIndex = Infinity }) => lowestIndex <= index) + 1;
     if (count === 0) return null;
     if (count === this.segments.length) this.poisonOnError(() => this.startNextSegment(0));
+    // `compact` removes a segment once it reaches the index before the next one. After an overwrite, those indexes need
+    // not increase, so take the highest.
     return Math.max(...this.segments.slice(1, count + 1).map(({ firstIndex }) => firstIndex - 1));
   }
 
@@ -245,6 +251,7 @@ export class WriteAheadLog {
     active.file.writeAt(this.endOffset, frame);
     active.file.sync();
     const location = { segment: active, start: this.endOffset, end: this.endOffset + frame.length };
+    // The state is updated from the written bytes, as in recovery. Byte 4 of the header holds the payload length.
     const payload = frame.subarray(FRAME_HEADER_BYTES, FRAME_HEADER_BYTES + frame.readUInt32LE(4));
     for (const record of decodeRecords(payload)) this.state.apply(record, location);
     this.lastBatch += 1;

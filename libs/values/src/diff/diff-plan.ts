@@ -55,15 +55,16 @@ export class DiffPlan {
 
   path(parent: DiffPath | null, oldToken: string | number, newToken: string | number): DiffPath {
     const tokens = oldToken === newToken ? [oldToken] : [oldToken, newToken];
-    const tokenBytes = tokens.map((token) =>
-      typeof token === 'number' ? String(token).length : utf8Length(JSON.stringify(escapeToken(token))) - 2,
-    );
+    const tokenBytes = tokens.map(bytesOfToken);
     const isIndex = typeof oldToken === 'number';
+    // The old and the new pointer each grow by a slash and a token.
     const bytes = (tokenBytes[0] ?? 0) + (tokenBytes.at(-1) ?? 0) + 2 + (isIndex ? positionBytes : 0);
     return { parent, old: String(oldToken), new: String(newToken), isIndex, bytes: (parent?.bytes ?? 0) + bytes };
   }
 
+  /** Describes a value that is added, removed or replaced as a whole. */
   change(kind: Change['kind'], diffPath: DiffPath | null, before: JsonValue, after: JsonValue): Difference {
+    // The new value appears twice: in the patch and in the change list.
     const values = (kind === 'added' ? 0 : this.bytesOf(before)) + (kind === 'removed' ? 0 : 2 * this.bytesOf(after));
     const bytes = overheadBytes + (diffPath?.bytes ?? 0) + values;
     return { kind, path: diffPath, before, after, nested: undefined, changes: 1, bytes };
@@ -112,6 +113,11 @@ export class DiffPlan {
   }
 }
 
+/** The size of a token inside a JSON string, without the two quotes. */
+const bytesOfToken = (token: string | number): number =>
+  typeof token === 'number' ? String(token).length : utf8Length(JSON.stringify(escapeToken(token))) - 2;
+
+/** Lists the positions in the pointer whose tokens are array indexes. */
 function positionsIn(diffPath: DiffPath | null): Pick<Change, 'positions'> {
   const isIndexFlags: boolean[] = [];
   for (let segment = diffPath; segment; segment = segment.parent) isIndexFlags.push(segment.isIndex);

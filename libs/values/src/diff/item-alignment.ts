@@ -13,6 +13,8 @@ export interface Alignment {
  * aligned by longest common subsequence if the table fits the budget, or if few items differ. Otherwise it is split at
  * items that occur exactly once on each side (patience diff), in nearly linear time, and pieces that still do not fit
  * are compared index by index. A removal and an addition at the same position count as a change.
+ *
+ * The items are IDs, which are the same for equal values. `budget` limits `Alignment.work`.
  */
 export function alignItems(before: readonly number[], after: readonly number[], budget: number): Alignment {
   const writer = new AlignmentWriter(before, after, budget);
@@ -30,6 +32,7 @@ class AlignmentWriter {
     private readonly budget: number,
   ) {}
 
+  /** Aligns a range, whose end is exclusive. `maySplit` is false for the pieces of a range that was already split. */
   align(from: IndexPair, to: IndexPair, maySplit: boolean): void {
     let [oldIndex, newIndex] = [from.oldIndex, from.newIndex];
     let [oldEnd, newEnd] = [to.oldIndex, to.newIndex];
@@ -114,6 +117,7 @@ class AlignmentWriter {
         lengths[cell] = length;
       }
     }
+    // Follow the table from the start, and collect the removals and additions between two kept items.
     let [oldIndex, newIndex, removed, added] = [from.oldIndex, from.newIndex, 0, 0];
     while (oldIndex < to.oldIndex || newIndex < to.newIndex) {
       if (oldIndex < to.oldIndex && newIndex < to.newIndex && before[oldIndex] === after[newIndex]) {
@@ -136,6 +140,7 @@ class AlignmentWriter {
     this.#replace(removed, added);
   }
 
+  /** Writes the steps that replace `removed` items by `added` others. */
   #replace(removed: number, added: number): void {
     const changedCount = Math.min(removed, added);
     for (let index = 0; index < changedCount; index++) this.steps.push('change');
@@ -144,6 +149,7 @@ class AlignmentWriter {
   }
 }
 
+/** Maps each item that occurs exactly once in the range to its index. -1 marks a repeated item until the end. */
 function indexesOfUnique(items: readonly number[], start: number, end: number): ReadonlyMap<number, number> {
   const indexes = new Map<number, number>();
   for (let at = start; at < end; at++) indexes.set(items[at] ?? 0, indexes.has(items[at] ?? 0) ? -1 : at);

@@ -11,9 +11,9 @@ export interface TextEdit {
 
 /** Up to this number of lines in both texts, from the first difference to the last, all of them are aligned. */
 const maxAlignedLines = 6_000;
-/** In a longer range, the number of added and removed lines that can be found. */
+/** In a longer range, the number of added and removed lines that `search` can find. */
 const maxDistance = 150;
-/** Bounds that search if many lines are equal. */
+/** Bounds the time of `search` if many lines are equal. */
 const maxComparedCharacters = 32 * 1024 ** 2;
 export const maxEdits = 1_000;
 
@@ -25,6 +25,7 @@ export function textEdits(before: string, after: string): readonly TextEdit[] {
   const [removed, added] = [before.slice(start, before.length - suffix), after.slice(start, after.length - suffix)];
   const whole = [{ start: 0, end: removed.length, text: added }];
   const isSmall = countLines(removed, maxAlignedLines) + countLines(added, maxAlignedLines) <= maxAlignedLines;
+  // A pure insertion or removal is one edit. Otherwise a short range is aligned by lines, and a long one is searched.
   const edits = removed === '' || added === '' ? whole : isSmall ? alignLines(removed, added) : search(removed, added);
   return (edits && edits.length <= maxEdits ? edits : whole).map((edit) => moveEdit(edit, start));
 }
@@ -61,7 +62,10 @@ export function countLines(text: string, limit = Infinity): number {
 
 export const nextLine = (text: string, offset: number): number => text.indexOf('\n', offset) + 1 || text.length;
 
-/** Compares slices of doubling and then halving size, which is far faster than comparing characters. */
+/**
+ * Returns for how many characters, up to `limit`, two texts are equal. Compares slices of doubling and then halving
+ * size, which is far faster than comparing characters.
+ */
 function matchLength(limit: number, isEqual: (from: number, to: number) => boolean): number {
   let [length, size] = [0, 1];
   for (; length + size <= limit && isEqual(length, length + size); size *= 2) length += size;
@@ -98,7 +102,10 @@ function alignLines(before: string, after: string): readonly TextEdit[] {
   }));
 }
 
-/** One added or removed line, which ends at `from` and `newFrom`, followed by equal lines up to `to` and `newTo`. */
+/**
+ * The last step of a path through both texts: one added or removed line, followed by equal lines. Those run from `from`
+ * to `to` in the old text, and from `newFrom` to `newTo` in the new one.
+ */
 interface Path {
   readonly previous: Path | undefined;
   readonly from: number;
@@ -110,10 +117,12 @@ interface Path {
 /** Myers' algorithm on offsets, which never splits the texts into lines. Returns undefined if they differ too much. */
 function search(before: string, after: string): readonly TextEdit[] | undefined {
   let compared = 0;
+  // `paths[n]` is the path that gets furthest with the current number of steps, of which `n` are removals.
   let paths: readonly (Path | undefined)[] = [{ previous: undefined, from: 0, newFrom: 0, to: 0, newTo: 0 }];
   for (let distance = 1; distance <= maxDistance; distance++) {
     const longer: (Path | undefined)[] = [];
     for (let step = 0; step <= distance; step++) {
+      // Extend `left` by a removal or `right` by an addition, whichever gets further in `before`. -1 means impossible.
       const [left, right] = [paths[step - 1], paths[step]];
       const byRemoval = left && left.to < before.length ? nextLine(before, left.to) : -1;
       const byAddition = right && right.newTo < after.length ? right.to : -1;
@@ -133,6 +142,7 @@ function search(before: string, after: string): readonly TextEdit[] | undefined 
   return undefined;
 }
 
+/** Walks a path backwards. Steps without equal lines between them become one edit. */
 function editsAlong(last: Path, after: string): readonly TextEdit[] {
   const edits: TextEdit[] = [];
   for (let [path, end] = [last.previous, last]; path; path = path.previous) {

@@ -65,6 +65,7 @@ interface ListItem {
 }
 
 function editArray(text: string, list: AST.TOMLArray, change: ValueChange<readonly JsonValue[]>): string {
+  // An added item has no `index`, and -1 finds no node for it.
   const items = pairItems(change.before, change.after).map(({ index = -1, newIndex }): ListItem => {
     const node = list.elements[index];
     if (newIndex === undefined) return { node };
@@ -76,6 +77,7 @@ function editArray(text: string, list: AST.TOMLArray, change: ValueChange<readon
 }
 
 function editInlineTable(text: string, table: AST.TOMLInlineTable, change: ValueChange<JsonObject>): string {
+  // An empty table has no layout to keep, and a dotted key does not correspond to one field.
   if (table.body.length === 0 || table.body.some(({ key }) => key.keys.length > 1))
     return inlineText(change.after, change.path);
   const items = table.body.map((node): ListItem => {
@@ -102,6 +104,7 @@ interface Surroundings {
   readonly lineEnd: string;
 }
 
+/** Matches the whitespace and comments before a comma, but not the comma itself. */
 const commaPattern = /(?:\s|#[^\n]*\n)*(?=,)/y;
 const lineEndPattern = /[ \t]*(?:#[^\n]*)?\n/y;
 
@@ -139,6 +142,7 @@ function listText(text: string, list: AST.TOMLNode, items: readonly ListItem[]):
   const append = (source: string): unknown => source !== '' && parts.push(source);
   const isAtLineStart = (): boolean => parts.at(-1)?.endsWith('\n') === true;
   for (const [index, { node, source }] of items.entries()) {
+    // Undefined for an added item.
     const old = surroundings.get(node);
     append(old?.above ?? '');
     if (source === undefined) {
@@ -147,9 +151,12 @@ function listText(text: string, list: AST.TOMLNode, items: readonly ListItem[]):
       continue;
     }
     const comma = index < lastIndex || hasTrailingComma ? ',' : '';
-    const indent = parts.length === 1 || (!old && isAtLineStart()) ? firstIndent : (old?.indent ?? ' ');
+    const followsBracket = parts.length === 1;
+    const isAddedOnNewLine = !old && isAtLineStart();
+    const indent = followsBracket || isAddedOnNewLine ? firstIndent : (old?.indent ?? ' ');
     const lineEnd = old?.lineEnd ?? (isAtLineStart() ? '\n' : '');
-    const needsSpace = indent === '' && node === nodes[0] && parts.length > 1 && !isAtLineStart();
+    // The item that was first had no space before it, but may now follow a comma.
+    const needsSpace = indent === '' && node === nodes[0] && !followsBracket && !isAtLineStart();
     append((needsSpace ? ' ' : indent) + source + (old?.beforeComma ?? '') + comma + lineEnd);
   }
   return parts.join('') + closing;

@@ -1,3 +1,6 @@
+// Edits a TOML file in place, and finds the line of a value. A statement is a pair (`key = value`) or a section, which
+// is a `[header]` with the pairs below it. `findDefinitions` arranges the statements as a tree with the shape of the
+// file's value, and `TomlEditor` walks that tree and collects text edits. edit-toml-value.ts edits the value of a pair.
 import type { AST } from 'toml-eslint-parser';
 import { isSameJsonValue } from '../json/json-equality';
 import { getOwnField, isJsonArray, isJsonObject, type JsonObject, type JsonValue } from '../json/json-value';
@@ -93,8 +96,16 @@ interface TextEdit {
   readonly start: number;
   readonly end: number;
   readonly source: string;
-  /** At one offset, new pairs come before new headers, so that they stay in the section above. */
   readonly isSection?: boolean;
+}
+
+/**
+ * Orders the edits at one offset. New pairs come before new sections, so that they stay in the section above.
+ * Replacements and removals come last.
+ */
+function rankOf({ start, end, isSection }: TextEdit): number {
+  if (end > start) return 2;
+  return isSection ? 1 : 0;
 }
 
 class TomlEditor {
@@ -103,7 +114,6 @@ class TomlEditor {
   constructor(private readonly text: string) {}
 
   result(): string {
-    const rankOf = ({ start, end, isSection }: TextEdit): number => (end > start ? 2 : isSection ? 1 : 0);
     const edits = this.#edits.toSorted((a, b) => a.start - b.start || rankOf(a) - rankOf(b));
     let [edited, copiedUpTo] = ['', 0];
     for (const { start, end, source } of edits) {
@@ -146,6 +156,7 @@ class TomlEditor {
 
   #editTableArray(array: Definition, change: ValueChange<readonly JsonValue[]>): void {
     let previous: Definition | undefined;
+    // An added item has no `index` and a removed one no `newIndex`. With -1, `item` or `after` is then undefined.
     for (const { index = -1, newIndex = -1 } of pairItems(change.before, change.after)) {
       const item = array.children.get(String(index));
       const [before = null, after] = [change.before[index], change.after[newIndex]];
@@ -158,6 +169,7 @@ class TomlEditor {
     }
   }
 
+  /** Adds pairs after the table's last pair or its header. A nested table that has neither gets a header. */
   #addPairs(table: Definition, fields: readonly (readonly [string, JsonValue])[], path: TomlPath): void {
     const { lastPair, section, first } = table;
     const previous = lastPair?.node ?? section;
@@ -170,6 +182,7 @@ class TomlEditor {
       .join('');
     if (!previous && path.length > 0)
       return this.#addSection(this.#lineEnd(table.end), `\n[${keyText(path)}]\n${source}`);
+    // Without `previous`, this is the root table, whose pairs must come before the first section.
     const start = previous ? this.#lineEnd(previous.range[1]) : this.#commentsStart(first);
     this.#edits.push({ start, end: start, source: previous ? source : `${source}\n` });
   }

@@ -28,7 +28,7 @@ const unquoted = /(?:(?<=[ \t])(?=#)|[^\n]*?(?<![ \t])(?=[ \t]*(?:[ \t]#[^\n]*)?
 
 const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
 
-/** A value refers to a name that the file defines. The caller adds how to say whether to expand it. */
+/** A value refers to a name that the file defines, and `expand` is not set. The caller explains how to set it. */
 export class UndecidedReferenceError extends FileFormatError {}
 
 /** A name that occurs as `${NAME}` or `$NAME` in the value of an entry. */
@@ -94,6 +94,7 @@ function expandEntries(text: string, entries: readonly EnvEntry[], ownReferences
 
 /** Finds references to names that the file does not define, in a text that `readEnv` accepts without `expand`. */
 export function findEnvWarnings(text: string): readonly FileWarning[] {
+  // Lines are counted from one warning to the next, which keeps the time linear.
   let [line, countedUpTo] = [1, 0];
   return parseEnv(text)
     .filter(({ value, isLiteral }) => !isLiteral && /\$\{[A-Za-z_]\w*[}:?+=-]/.test(value))
@@ -116,47 +117,50 @@ export function parseEnv(text: string): readonly EnvEntry[] {
       position += blank[0].length;
       continue;
     }
-    const assignmentMatch = match(assignment, text, position);
-    if (!assignmentMatch) {
-      rejectSpecialSpace(text, position, position + text.slice(position).search(/[=\n]|$/));
-      throw new FileFormatError('Expected NAME=value or a comment starting with #.', lineAt(text, position));
-    }
-    const from = position + assignmentMatch[0].length;
-    const quotedValue = match(quoted, text, from);
-    const valueMatch = quotedValue ?? match(unquoted, text, from);
-    const to = from + (valueMatch?.[0].length ?? 0);
-    const lineEndMatch = match(blankOrComment, text, to);
-    const value = quotedValue
-      ? (quotedValue[1] ?? quotedValue[3] ?? unescapeNewlines(text, from, quotedValue[2] ?? ''))
-      : (valueMatch?.[0] ?? '');
-    // Some parsers treat the backslash as escaping the quote, and continue to the next one.
-    if (quotedValue && /\\['`]$/.test(quotedValue[0]) && text.includes(text.charAt(from), to))
-      throw new FileFormatError(
-        `The value of ${assignmentMatch[1]} has a backslash before its closing quote, which .env parsers handle inconsistently.`,
-        lineAt(text, from),
-      );
-    if (!quotedValue) rejectSpecialSpace(text, from, to);
-    else if (!lineEndMatch) rejectSpecialSpace(text, to, to + 1);
-    if (!lineEndMatch || (!quotedValue && /^["'`]/.test(value)))
-      throw new FileFormatError(`The value of ${assignmentMatch[1]} has an unmatched quote.`, lineAt(text, from));
-    if (!quotedValue && value.includes('#'))
-      throw new FileFormatError(
-        `The value of ${assignmentMatch[1]} contains #, which some .env parsers treat as a comment. Put it in single quotes.`,
-        lineAt(text, from),
-      );
-    const end = to + lineEndMatch[0].length;
-    entries.push({
-      name: assignmentMatch[1] ?? '',
-      value,
-      isLiteral: text[from] === "'",
-      offset: position,
-      end,
-      from,
-      to,
-    });
-    position = end;
+    const entry = parseEntry(text, position);
+    entries.push(entry);
+    position = entry.end;
   }
   return entries;
+}
+
+/** Parses the NAME=value line at `offset`. A quoted value can span several lines. */
+function parseEntry(text: string, offset: number): EnvEntry {
+  const assignmentMatch = match(assignment, text, offset);
+  if (!assignmentMatch) {
+    rejectSpecialSpace(text, offset, offset + text.slice(offset).search(/[=\n]|$/));
+    throw new FileFormatError('Expected NAME=value or a comment starting with #.', lineAt(text, offset));
+  }
+  const name = assignmentMatch[1] ?? '';
+  const from = offset + assignmentMatch[0].length;
+  const quotedMatch = match(quoted, text, from);
+  const source = (quotedMatch ?? match(unquoted, text, from))?.[0] ?? '';
+  const to = from + source.length;
+  const lineEndMatch = match(blankOrComment, text, to);
+  const value = quotedMatch ? unquote(text, from, quotedMatch) : source;
+  // Some parsers treat the backslash as escaping the quote, and continue to the next one.
+  if (quotedMatch && /\\['`]$/.test(source) && text.includes(text.charAt(from), to))
+    throw new FileFormatError(
+      `The value of ${name} has a backslash before its closing quote, which .env parsers handle inconsistently.`,
+      lineAt(text, from),
+    );
+  if (!quotedMatch) rejectSpecialSpace(text, from, to);
+  else if (!lineEndMatch) rejectSpecialSpace(text, to, to + 1);
+  const hasUnclosedQuote = !quotedMatch && /^["'`]/.test(value);
+  if (!lineEndMatch || hasUnclosedQuote)
+    throw new FileFormatError(`The value of ${name} has an unmatched quote.`, lineAt(text, from));
+  if (!quotedMatch && value.includes('#'))
+    throw new FileFormatError(
+      `The value of ${name} contains #, which some .env parsers treat as a comment. Put it in single quotes.`,
+      lineAt(text, from),
+    );
+  const end = to + lineEndMatch[0].length;
+  return { name, value, isLiteral: text[from] === "'", offset, end, from, to };
+}
+
+/** Returns the content of a match of `quoted`. Only double quotes have escapes. */
+function unquote(text: string, from: number, [, singleQuoted, doubleQuoted, backticked]: RegExpExecArray): string {
+  return singleQuoted ?? backticked ?? unescapeNewlines(text, from, doubleQuoted ?? '');
 }
 
 function rejectSpecialSpace(text: string, from: number, to: number): void {

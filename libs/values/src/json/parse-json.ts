@@ -51,6 +51,7 @@ export function parseJson(text: string, limits: ParseLimits): JsonValue {
     if (unmarked !== text) return parseJson(unmarked, limits);
     throwMalformed(text, error);
   }
+  // A different number of fields means that `JSON.parse` has dropped a duplicate name.
   if (isSuspicious || fields !== countFields(value)) throwOnProblems(text, limits);
   return rawNumbers.length === 0 ? value : restoreRawNumbers(value);
 }
@@ -130,7 +131,8 @@ interface Prescan {
 
 /**
  * A quick scan that looks only at a few structural characters. For malformed text the result is meaningless, but the
- * scan still terminates.
+ * scan still terminates. The character codes are `"` (0x22), `:` (0x3a), `{` and `[` (0x7b, 0x5b), `}` and `]` (0x7d,
+ * 0x5d), `-` (0x2d) and the digits (0x30 to 0x39).
  */
 function prescan(text: string, maxDepth: number): Prescan {
   const isSuspicious = !text.isWellFormed() || /\\u[dD][89a-fA-F]/.test(text);

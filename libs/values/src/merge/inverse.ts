@@ -1,3 +1,9 @@
+// Computes, applies and rebases inverses, on which undo and the expiry of temporary changes are built.
+//
+// To rebase an inverse is to carry it across a later write. That splits it into the `remaining` part, which can still
+// be applied, and the `overwritten` part, whose values the write has taken over. Three versions of a value take part:
+// `original`, which the inverse restores, and `before` and `after` the write. Objects are followed by field, lists by
+// entry, and texts by line (line-inverse.ts). List entries are compared by ID, which is the same for equal values.
 import { alignItems } from '../diff/item-alignment';
 import { StructuralIds } from '../diff/structural-ids';
 import { isSameJsonValue } from '../json/json-equality';
@@ -47,12 +53,14 @@ function inverseOfValue(original: MaybeJson, changed: MaybeJson): Inverse | unde
   return toFields(entries);
 }
 
+/** Returns the earlier document. An undefined inverse changes nothing. */
 export function applyInverse(inverse: Inverse | undefined, current: MaybeJson): MaybeJson {
   if (!inverse) return current;
   if ('lines' in inverse) return applyLineInverse(inverse, current);
   if (!('fields' in inverse)) return inverse.value;
   const object = isJsonObject(current) ? current : {};
   const positionOf = (name: string): number => (inverse.fields[name] as { position?: number }).position ?? Infinity;
+  // The fields to put back, as a stack with the lowest position on top. `|| 0` covers Infinity minus Infinity.
   const removedNames = Object.keys(inverse.fields)
     .filter((name) => !Object.hasOwn(object, name))
     .sort((a, b) => positionOf(b) - positionOf(a) || 0);
@@ -173,13 +181,16 @@ export function rebaseInverse(
   { takesEqualEntries = false, textWrite, ids = new StructuralIds() }: RebaseOptions = {},
 ): RebasedInverse {
   if (isLineInverse(inverse)) {
+    // `write` is undefined if the write sets the whole text, or the contents are not the same kind of text. The whole
+    // inverse is then overwritten, with the one conflict that the default `[0]` stands for.
     const written = rangesOf(writtenPaths);
     const write = written && (textWrite ?? textWriteOf(before, after, [inverse]));
     const { conflicts = [0], ...parts } = write?.split(inverse, after, written) ?? {
       overwritten: inverse,
       conflicts: undefined,
     };
-    // The lengths are compared first, because up to 20 inverses are carried across one write.
+    // A write that restores the earlier text is no conflict. Applying the inverse to find that out is costly, and up
+    // to 20 inverses are carried across one write, so cheap tests come first. `growth` is the inverse's added length.
     const growth = inverse.lines.reduce(
       (sum, { start, end, value }) => sum + (textOf(value)?.length ?? 0) - end + start,
       0,
@@ -195,6 +206,7 @@ export function rebaseInverse(
       (textOf(before)?.length ?? 0) + growth === textOf(after)?.length;
     if (mayBeRestored && isSameJsonValue(applyInverse(inverse, before), after))
       return { overwritten: inverse, conflicts: [] };
+    // The path of any conflict in a text is the empty pointer, which names the whole content.
     return { ...parts, conflicts: conflicts.length > 0 ? [''] : [], ...(write && { conflictOffsets: conflicts }) };
   }
   const rebase = new Rebase(takesEqualEntries, ids);
@@ -205,7 +217,10 @@ export function rebaseInverse(
   };
 }
 
-/** The effect of a write on one value. `written` holds the explicitly written paths, relative to that value. */
+/**
+ * The effect of a write on one value. `written` holds the explicitly written paths as tokens, relative to that value.
+ * So `[]` means that there are none, and `[[]]` that the whole value was written.
+ */
 interface Write<Value = MaybeJson> {
   readonly before: Value;
   readonly after: Value;
@@ -234,6 +249,7 @@ interface Hunk {
 
 type List = readonly JsonValue[];
 
+/** Carries one inverse of objects and lists across one write, and collects the conflicts. */
 class Rebase {
   readonly conflicts: string[] = [];
   /** The number of table cells left for aligning lists, which bounds the time of the whole rebase. */
@@ -264,15 +280,20 @@ class Rebase {
     }
     if (written.length === 0 && isSameJsonValue(before, after)) return { remaining: inverse };
     const original = applyInverse(inverse, before);
+    // The write has restored the earlier value itself, which is no conflict.
     if (isSameJsonValue(original, after)) return { overwritten: inverse };
     const isList = isJsonArray(original) && isJsonArray(before) && isJsonArray(after);
+    // A list is followed by entry unless the write names the list as a whole.
     const list = isList && written.every(({ length }) => length > 0) && this.#splitList(original, write as Write<List>);
     if (list) return list;
     this.conflicts.push(pointer);
     return { overwritten: inverse };
   }
 
-  /** Returns undefined if the inverse moves entries or replaces duplicates, which cannot be told apart. */
+  /**
+   * Splits the inverse of a list entry by entry. Returns undefined if the inverse moves entries or replaces duplicates,
+   * which cannot be told apart.
+   */
   #splitList(original: List, write: Write<List>): SplitInverse | undefined {
     const { before, after, pointer } = write;
     const [originalIds, beforeIds, afterIds] = [
@@ -280,6 +301,7 @@ class Rebase {
       this.ids.idsOf(before),
       this.ids.idsOf(after),
     ];
+    // 1. Express the inverse as edits. Each replaces entries of `before` by entries of `original` (the "other" list).
     const hunks = this.#hunksOf(beforeIds, originalIds);
     const edits = hunks.flatMap(toSingleEntries);
     const editedIds = new Set<number>();
@@ -297,6 +319,8 @@ class Rebase {
       (!isOneToOne(edit) && originalIds.slice(edit.otherStart, edit.otherEnd).some((id) => inBefore.has(id)));
     if (edits.some(isAmbiguous)) return undefined;
 
+    // 2. Find where the write has left each entry, and which entries it has written. An entry whose ID is in
+    // `takenIds` counts as written as a whole. In the lookups below, -1 is an index or ID that matches nothing.
     const { indexesAfter, removed } = this.#trackEntries(beforeIds, afterIds);
     const writtenBelow = groupWritten(write);
     const takenIds = new Set<number>();
@@ -318,6 +342,8 @@ class Rebase {
       const copies = inAfter.get(beforeIds[index] ?? -1);
       return copies?.length === 1 ? copies[0] : indexesAfter[index];
     };
+    // 3. Apply each edit to `after` if it remains, and to `before` if it is overwritten. The two results give the two
+    // inverses. `anchor` is the index in `after` of the last surviving entry ahead of the edit, or -1 if there is none.
     const [remaining, overwritten] = [new ListEditor(after), new ListEditor(before)];
     let [anchor, scanned, hasConflict] = [-1, 0, false];
     for (const edit of edits) {
@@ -325,6 +351,7 @@ class Rebase {
       for (; scanned < start; scanned++) anchor = indexesAfter[scanned] ?? anchor;
       const entries = original.slice(edit.otherStart, edit.otherEnd);
       const indexAfter = locate(start);
+      // An entry that was edited in place is split recursively, because the write may have changed only a part of it.
       if (isOneToOne(edit) && indexAfter !== undefined) {
         const parts = this.split(inverseOfValue(entries[0], before[start]) ?? {}, {
           before: before[start],
@@ -342,12 +369,14 @@ class Rebase {
         return afterIds[found] === beforeIds[index] && writtenAt(found).length === 0;
       };
       const isPresent = entries.map((entry) => inAfter.has(this.ids.idOf(entry)));
+      // Any other edit remains only if the write has neither touched its entries nor added one that it would restore.
       if (indexes.every(isUntouched) && !isPresent.includes(true)) {
         for (const index of indexes) remaining.set(locate(index) ?? -1, undefined);
         remaining.insertAfter(anchor, entries);
       } else {
         for (const index of indexes) overwritten.set(index, undefined);
         overwritten.insertAfter(start - 1, entries);
+        // There is no conflict if the write has done everything that the edit would do.
         const isGone = (index: number): boolean => removed.has(index) && locate(index) === undefined;
         hasConflict ||= !indexes.every(isGone) || isPresent.includes(false);
       }

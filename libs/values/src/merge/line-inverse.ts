@@ -1,4 +1,8 @@
 // The inverse of a change to a text is a list of edits of the current text, so a temporary change owns only its lines.
+//
+// Two kinds of edits meet here, both with character offsets into the text before a write. The owned edits are those of
+// an inverse: they would undo an earlier change. The write's edits (`TextWrite.#edits`) lead to the text after it.
+// `TextWrite.split` decides which owned edits remain after the write, and which the write has overwritten.
 import { splitLines } from '../diff/line-diff';
 import {
   applyEdits,
@@ -92,7 +96,7 @@ export class TextWrite {
   readonly #edits: Edits;
   /** The offset that each edit, and the text after the last one, moves by. */
   readonly #shifts = [0];
-  /** The PEM blocks, if the write changes them. */
+  /** The range of the PEM blocks (certificates and keys), if the write changes them. They count as one value. */
   readonly #pem: Range | undefined;
   #changedLines: { readonly added: LineOffsets; readonly removed: LineOffsets } | undefined;
 
@@ -122,8 +126,8 @@ export class TextWrite {
   }
 
   /**
-   * Splits an inverse of the text before the write. The write also overwrites the `written` ranges of that text, which
-   * it has set to the lines that they had. `conflicts` are offsets in the text after it.
+   * Splits an inverse of the text before the write. `written` are ranges of that text which the write has explicitly
+   * set without changing them, and which count as overwritten too. `conflicts` are offsets in the text after the write.
    */
   split(inverse: LineInverse, after: MaybeJson, written: readonly Range[] = []) {
     const [remaining, overwritten, conflicts]: [TextEdit[], TextEdit[], number[]] = [[], [], []];
@@ -134,6 +138,8 @@ export class TextWrite {
     const restored = [...addedAgain.values()].filter((range) => range !== undefined);
     for (const edit of owned) {
       const index = indexAfter(this.#edits, edit.start);
+      // `hit` is the write's edit that overlaps this one. `shift` is how far the write's earlier edits push it along.
+      // `move` replaces `shift` if the write has moved the owned lines elsewhere.
       const [hit, shift = 0] = [findOverlap(this.#edits, edit), this.#shifts[index]];
       const isInPem = this.#pem !== undefined && overlaps(this.#pem, edit);
       const move = isInPem ? undefined : moves.get(edit);
@@ -141,12 +147,15 @@ export class TextWrite {
       // A line that the change had moved is back in its place.
       const isMovedBack = move !== undefined && findOverlap(restored, moved) !== undefined;
       const isWritten = containsRange(written, edit);
+      // The edit remains if the write has only moved its lines, or has left them alone.
       if (!isWritten && !isMovedBack && (move !== undefined || !(hit || isInPem || addedAgain.get(edit))))
         remaining.push(moved);
       else {
         overwritten.push(edit);
         const isRemoved = hit?.text === '' && hit.start <= edit.start && hit.end >= edit.end && !this.#mayBeAdded(edit);
         const isReplaced = hit?.start === edit.start && hit.end === edit.end && hit.text === edit.text;
+        // There is no conflict if the write has done what the edit would do: added the removed lines again, moved the
+        // lines back, replaced them by the earlier ones, or removed the added ones.
         if (!addedAgain.get(edit) && !isMovedBack && !isReplaced && !(isRemoved && edit.text === ''))
           conflicts.push(Math.min(hit?.start ?? Infinity, edit.start) + shift);
       }
@@ -182,6 +191,7 @@ export class TextWrite {
     const moves = hits.flatMap((edit) => {
       const { added, removed } = this.#lines;
       const line = this.#firstLineOf(edit);
+      // A line has moved only if the write removes it exactly once and adds it exactly once.
       const offset = (removed?.get(line) ?? -1) < 0 ? -1 : (added?.get(line) ?? -1);
       return offset >= 0 && isAt(edit, offset - edit.start) ? [[edit, offset - edit.start] as const] : [];
     });
@@ -274,6 +284,7 @@ function slideEdits(before: string, edits: Edits, owned: Edits): Edits {
           next && next.start >= min && next.end <= max && budget > 0;
           next = slide(before, next)
         ) {
+          // Each slide copies the text, so every 256 characters cost as much as one more line.
           budget -= 1 + (next.text.length >> 8);
           candidates.push(next);
         }
@@ -281,11 +292,13 @@ function slideEdits(before: string, edits: Edits, owned: Edits): Edits {
       const run = findOverlap(runs, { start, end });
       return run?.start === start && run.end === end;
     };
+    // Prefer a position that removes exactly one run of owned lines, and then one that overlaps none.
     slid.push(candidates.find(removesRun) ?? candidates.find((candidate) => !findOverlap(runs, candidate)) ?? edit);
   }
   return slid;
 }
 
+/** Returns the same insertion or removal one line higher, if the line above equals the last line of its block. */
 function slideUp(before: string, { start, end, text }: TextEdit): TextEdit | undefined {
   const line = before.slice(start < 2 ? 0 : before.lastIndexOf('\n', start - 2) + 1, start);
   const block = text || before.slice(start, end);
@@ -293,6 +306,7 @@ function slideUp(before: string, { start, end, text }: TextEdit): TextEdit | und
   return { start: start - line.length, end: end - line.length, text: text && line + text.slice(0, -line.length) };
 }
 
+/** Returns the same insertion or removal one line lower, if the line below equals the first line of its block. */
 function slideDown(before: string, { start, end, text }: TextEdit): TextEdit | undefined {
   const line = before.slice(end, nextLine(before, end));
   if (line === '' || !(text || before.slice(start, end)).startsWith(line)) return undefined;

@@ -47,6 +47,8 @@ export function mergeDocuments({ base, ours, theirs }: MergeSides, permanent = o
   const ids = new StructuralIds();
   const conflicts: Override[] = [];
   const agreed: Override[] = [];
+  // Merges one path: `before` is the value in `base`, `parentValue` in `theirs`, and `value` in `ours`. Their fields
+  // are `baseField`, `parentField` and `derivedField`.
   const merge = (
     before: MaybeJson,
     parentValue: MaybeJson,
@@ -73,6 +75,7 @@ export function mergeDocuments({ base, ours, theirs }: MergeSides, permanent = o
       }
       return merged;
     }
+    // Our side has changed this value as a whole. If the parent has changed it too, the two agree or conflict.
     const matchesParent = ids.isSame(value, parentValue);
     if (matchesParent || !ids.isSame(parentValue, before))
       (matchesParent ? agreed : conflicts).push({ pointer, value, parentValue });

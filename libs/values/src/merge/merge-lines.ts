@@ -17,7 +17,7 @@ export interface MergedLines {
   /** Has our lines wherever there is a conflict. */
   readonly text: string;
   readonly conflicts: readonly LineConflict[];
-  /** The paths of the lines in their text that we have changed in the same way. */
+  /** The paths of the lines in their text that we have changed in the same way. See `linesPath`. */
   readonly agreedPaths: readonly string[];
 }
 
@@ -31,7 +31,31 @@ export interface MergeOptions {
   readonly guardsRemovals?: boolean;
 }
 
+/** The lines of our text and of theirs. */
+type Sides = readonly [ours: readonly string[], theirs: readonly string[]];
+const ourSide = 0;
+const theirSide = 1;
+
+/** A zero-based range of base lines. The end is exclusive. */
+type LineRange = Pick<LineEdit, 'start' | 'end'>;
+type RangeTest = (range: LineRange) => boolean;
+
+/** An edit of the base text. `side` is an index into `Sides`. */
+interface SideEdit extends LineEdit {
+  readonly side: typeof ourSide | typeof theirSide;
+}
+
+/** Edits that are merged, or conflict, as one unit. Together they cover the base lines from `start` to `end`. */
+interface EditGroup {
+  start: number;
+  end: number;
+  endsWithInsertion: boolean;
+  readonly edits: SideEdit[];
+}
+
 const growthOf = ({ start, end, newStart, newEnd }: LineEdit): number => newEnd - newStart - (end - start);
+
+const isInsertion = ({ start, end }: LineRange): boolean => start === end;
 
 /** Whether the edits touch, and one adds lines while the other removes some. */
 const addsAtRemoval = (first: LineEdit | undefined, second: LineEdit): boolean =>
@@ -43,51 +67,91 @@ const addsAtRemoval = (first: LineEdit | undefined, second: LineEdit): boolean =
  * PEM blocks always conflict, unless they are the same.
  */
 export function mergeLines(base: string, ours: string, theirs: string, options: MergeOptions = {}): MergedLines {
-  const { overwrites, guardsRemovals } = options;
   const baseLines = splitLines(base);
-  const sides = [splitLines(ours), splitLines(theirs)] as const;
-  const edits = ([1, 0] as const)
+  const sides: Sides = [splitLines(ours), splitLines(theirs)];
+  const edits = findEdits(baseLines, sides, options);
+  const isInPem = createPemTest(base);
+  const groups = groupEdits(edits, sides, isInPem, options);
+  return mergeGroups(groups, baseLines, sides, isInPem);
+}
+
+/** Returns the edits of both sides in order. For the same range, their edit comes first. */
+function findEdits(baseLines: readonly string[], sides: Sides, { overwrites }: MergeOptions): readonly SideEdit[] {
+  return ([theirSide, ourSide] as const)
     .flatMap((side) =>
       lineEdits(baseLines, sides[side])
         .flatMap((edit) => (overwrites ? toSingleLines(edit, baseLines.length) : [edit]))
-        .map((edit) => ({ ...edit, side })),
+        .map((edit): SideEdit => ({ ...edit, side })),
     )
     .sort((a, b) => a.start - b.start || a.end - b.end);
+}
+
+/** Returns a function that tells whether a range overlaps the PEM blocks (certificates and keys) of the base text. */
+function createPemTest(base: string): RangeTest {
   const pem = pemRange(base);
   const [pemStart = 0, pemEnd = 0] = pem
-    ? [pem.start, pem.end].map((end) => splitLines(base.slice(0, end)).length)
+    ? [pem.start, pem.end].map((offset) => splitLines(base.slice(0, offset)).length)
     : [];
-  const isInPem = ({ start, end }: { start: number; end: number }): boolean => start < pemEnd && end > pemStart;
-  const linesOf = ({ side, newStart, newEnd }: (typeof edits)[number]): string =>
-    sides[side].slice(newStart, newEnd).join('');
-  const groups: { start: number; end: number; endsWithInsertion: boolean; edits: typeof edits }[] = [];
+  return ({ start, end }) => start < pemEnd && end > pemStart;
+}
+
+/** Groups the edits that may conflict, by the rules of `mergeLines` and `MergeOptions`. */
+function groupEdits(
+  edits: readonly SideEdit[],
+  sides: Sides,
+  isInPem: RangeTest,
+  { overwrites, guardsRemovals }: MergeOptions,
+): readonly EditGroup[] {
+  const newTextOf = ({ side, newStart, newEnd }: SideEdit): string => sides[side].slice(newStart, newEnd).join('');
+  const joinsAtEnd = (group: EditGroup, edit: SideEdit): boolean => {
+    if (edit.start !== group.end) return false;
+    if (!overwrites) return isInsertion(edit) || group.endsWithInsertion;
+    // Both insertions at one position are kept, unless they are the same.
+    return group.edits.some((other) => other.start === edit.end && newTextOf(other) === newTextOf(edit));
+  };
+  const groups: EditGroup[] = [];
   const lastEditBySide: LineEdit[] = [];
   for (const edit of edits) {
-    const isAtRemoval = guardsRemovals === true && addsAtRemoval(lastEditBySide[1 - edit.side], edit);
+    const otherSide = edit.side === ourSide ? theirSide : ourSide;
+    const isAtRemoval = guardsRemovals === true && addsAtRemoval(lastEditBySide[otherSide], edit);
     lastEditBySide[edit.side] = edit;
     const group = groups.at(-1);
-    const isInsertion = edit.start === edit.end;
-    const isRepeated = (other: typeof edit): boolean => other.start === edit.end && linesOf(other) === linesOf(edit);
-    // Not evaluated inside PEM blocks, whose group can hold an edit for every line.
-    const touches = (): boolean =>
-      edit.start === group?.end && (overwrites ? group.edits.some(isRepeated) : isInsertion || group.endsWithInsertion);
-    if (group && (edit.start < group.end || isAtRemoval || (isInPem(group) && isInPem(edit)) || touches())) {
-      if (edit.end >= group.end) [group.end, group.endsWithInsertion] = [edit.end, isInsertion];
+    // `joinsAtEnd` comes last, because it scans the group, which in PEM blocks can hold an edit for every line.
+    const joinsGroup =
+      group !== undefined &&
+      (edit.start < group.end || isAtRemoval || (isInPem(group) && isInPem(edit)) || joinsAtEnd(group, edit));
+    if (joinsGroup) {
+      if (edit.end >= group.end) [group.end, group.endsWithInsertion] = [edit.end, isInsertion(edit)];
       group.edits.push(edit);
-    } else groups.push({ start: edit.start, end: edit.end, endsWithInsertion: isInsertion, edits: [edit] });
+    } else groups.push({ start: edit.start, end: edit.end, endsWithInsertion: isInsertion(edit), edits: [edit] });
   }
+  return groups;
+}
 
+/** Returns one side's version of the base lines that the group covers, or undefined if it has no edit there. */
+function linesInGroup(group: EditGroup, sides: Sides, side: SideEdit['side']): readonly string[] | undefined {
+  const own = group.edits.filter((edit) => edit.side === side);
+  const [first, last] = [own[0], own.at(-1)];
+  if (!first || !last) return undefined;
+  return sides[side].slice(first.newStart - (first.start - group.start), last.newEnd + (group.end - last.end));
+}
+
+/** Builds the merged text from the unchanged base lines and one version of each group. */
+function mergeGroups(
+  groups: readonly EditGroup[],
+  baseLines: readonly string[],
+  sides: Sides,
+  isInPem: RangeTest,
+): MergedLines {
   const conflicts: LineConflict[] = [];
   const agreedPaths: string[] = [];
-  let [text, lineCount, position, theirOffset] = ['', 0, 0, 0];
+  let text = '';
+  let lineCount = 0;
+  // The end of the previous group: as a line of the base text, and as a character offset in their text.
+  let [position, theirOffset] = [0, 0];
   for (const group of groups) {
-    const [ourLines, theirLines] = sides.map((lines, side) => {
-      const own = group.edits.filter((edit) => edit.side === side);
-      const [first, last] = [own[0], own.at(-1)];
-      return (
-        first && last && lines.slice(first.newStart - first.start + group.start, last.newEnd + group.end - last.end)
-      );
-    });
+    const ourLines = linesInGroup(group, sides, ourSide);
+    const theirLines = linesInGroup(group, sides, theirSide);
     const unchanged = baseLines.slice(position, group.start).join('');
     text += unchanged;
     lineCount += group.start - position;
@@ -102,7 +166,7 @@ export function mergeLines(base: string, ours: string, theirs: string, options: 
       conflicts.push({ line: lineCount + 1, ours: chosenText, theirs: theirText });
     const start = theirOffset + unchanged.length;
     theirOffset = start + (theirText ?? baseLines.slice(group.start, group.end).join('')).length;
-    // In an inverse, a last line without a line feed has one.
+    // The paths use the offsets of line-inverse.ts, in which the last line always ends with a line feed.
     const end = theirOffset + (chosenText === '' || chosenText.endsWith('\n') ? 0 : 1);
     if (ourLines && theirText === chosenText) agreedPaths.push(linesPath({ start, end }));
     text += chosenText;
@@ -122,7 +186,10 @@ function combineLines(
   return theirs.every((line, n) => line === base[n] || line === merged[n]) ? merged : undefined;
 }
 
-/** The replacement of a whole text, whose last line is the empty one that `mergePreferringOurs` adds, stays one edit. */
+/**
+ * Splits an edit into one per line if it keeps the number of lines. The replacement of a whole text stays one edit. It
+ * need not cover the last line, which can be the empty one that `mergePreferringOurs` adds.
+ */
 function toSingleLines(edit: LineEdit, lineCount: number): readonly LineEdit[] {
   const { start, end, newStart, newEnd } = edit;
   if (end - start !== newEnd - newStart || (start === 0 && end >= lineCount - 1)) return [edit];

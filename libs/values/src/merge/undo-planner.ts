@@ -1,5 +1,10 @@
 // Computes every inverse of a config change: undo, revert and expiry. The functions are pure, and run on a worker thread
 // if the contents are large.
+//
+// - An inverse is the edits that turn a content back into an earlier one. See inverse.ts.
+// - A temporary change owns the values that it will restore when it expires, and keeps them as an inverse. A later
+//   change that writes such a value takes it over, so undoing that change must hand the value back.
+// - An environment receives changes from its base project by promotion. `baseVersion` is the version that it has.
 import { countLines } from '../diff/text-edits';
 import { maxQuotedLength, shorten } from '../text/shorten';
 import { applyInverse, applyInverses, followBase, type Inverse, inverseOf, leavesOf, rebaseInverse } from './inverse';
@@ -23,13 +28,14 @@ export interface BaseContents {
 type OwnedValues = OriginalValues & { readonly requestId: string };
 
 export interface UndoInput {
+  /** The config before and after the change to undo. */
   readonly before: ConfigState;
   readonly after: ConfigState;
   readonly current: ConfigState;
   readonly base?: BaseContents;
   /** The values that the change took over from temporary changes that have expired since. */
   readonly overdue: readonly OriginalValues[];
-  /** The values that it took over from temporary changes that are still running, and what those own now. */
+  /** For each running temporary change: the values that the change took over from it, and the ones it owns now. */
   readonly running: readonly { readonly taken: OwnedValues; readonly owned?: OriginalValues }[];
 }
 
@@ -54,6 +60,7 @@ const maxLeftAlone = 20;
 /** Undoes one change and keeps all later ones. */
 export function planUndo({ before, after, current, base, overdue, running }: UndoInput): UndoResult {
   const [beforeValue, afterValue, currentValue] = [before, after, current].map(({ content }) => parseContent(content));
+  // An expired temporary value must not return, so the undo aims at the value that the expiry would have restored.
   const original = applyInverses(
     overdue.map(({ inverse }) => parseInverse(inverse)),
     beforeValue,
@@ -64,7 +71,7 @@ export function planUndo({ before, after, current, base, overdue, running }: Und
     currentValue,
   );
   const value = applyInverse(followPromotion(remaining, base, currentValue), currentValue);
-  // The stored text also restores the order of the fields.
+  // If nothing has happened since the change, the earlier text is used, which also restores the order of the fields.
   const isExact = current.content === after.content && overdue.length === 0 && !base;
   const content = isExact ? before.content : serializeOrNull(value);
 
@@ -73,20 +80,20 @@ export function planUndo({ before, after, current, base, overdue, running }: Und
     reason: current.content === null ? 'deleted' : 'changed',
     ...(conflictOffsets && { lines: lineNumbersAt(textOf(currentValue) ?? '', conflictOffsets) }),
   }));
+
+  // The schema is restored unless a later change has replaced it.
   const originalSchemaId =
     original === undefined ? null : (overdue.find(({ schemaId }) => schemaId !== null)?.schemaId ?? before.schemaId);
   const hasSameSchema = current.schemaId === after.schemaId;
-  const schemaId = content === null ? null : hasSameSchema ? (originalSchemaId ?? current.schemaId) : current.schemaId;
-  if (
-    content !== null &&
-    originalSchemaId !== null &&
-    originalSchemaId !== after.schemaId &&
-    schemaId !== originalSchemaId
-  )
+  const schemaIdIfExists = hasSameSchema ? (originalSchemaId ?? current.schemaId) : current.schemaId;
+  const schemaId = content === null ? null : schemaIdIfExists;
+  const didChangeSchema = originalSchemaId !== null && originalSchemaId !== after.schemaId;
+  if (content !== null && didChangeSchema && schemaId !== originalSchemaId)
     leftAlone.push({ pointer: '', reason: 'schema-changed' });
-  // A config that stays as a whole also keeps its base version.
+  // A conflict at the empty pointer leaves the whole content alone, and the config then also keeps its base version.
   const restoresBase = current.baseVersion === after.baseVersion && !conflicts.includes('');
 
+  // Each running temporary change keeps the values that the undo does not touch, and regains the restored ones.
   const restores = running.flatMap(({ taken, owned }): OwnedValues[] => {
     const kept = rebaseInverse(parseInverse(owned?.inverse ?? null), currentValue, value).remaining;
     const regained = rebaseInverse(parseInverse(taken.inverse), beforeValue, value).remaining;
@@ -134,6 +141,7 @@ export function planExpiry({ owned, current, base, only }: ExpiryInput): {
   };
 }
 
+/** Adapts an inverse to the promotions since its change, if there were any. See `followBase`. */
 const followPromotion = (
   inverse: Inverse | undefined,
   base: BaseContents | undefined,

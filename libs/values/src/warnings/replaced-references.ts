@@ -1,5 +1,11 @@
 // Finds what takes the place of each secret reference and template in a write, also if its list entry or its parent has
 // moved. The cost is in proportion to the contents: a pointer is only appended to, and never hashed or parsed.
+//
+// A leaf is a scalar, a reference or a template. It is plain if it uses no secret. The search has two passes:
+// 1. `#compare` walks both contents together. It reports a reference whose counterpart is plain, and records the leaves
+//    that have no counterpart as removed or added, by field name.
+// 2. `#findReplacedElsewhere` pairs each removed reference with a plain leaf that was added under the same field name:
+//    at the same path apart from list indexes, or else anywhere if that leaf looks like a password.
 import { StructuralIds } from '../diff/structural-ids';
 import { isSameJsonValue } from '../json/json-equality';
 import { appendToken, tokensOf } from '../json/json-pointer';
@@ -31,7 +37,7 @@ interface Leaf {
   readonly place: Place;
 }
 
-/** Stands for a path by its identity. The entries of one list share their places. */
+/** A path without its list indexes. There is one object for each, so places are compared by identity. */
 interface Place {
   readonly field: Field;
   children?: Map<string, Place>;
@@ -80,6 +86,7 @@ export function unresolvedMarkerOf(value: MaybeJson): string | undefined {
 const isLeaf = (value: JsonValue): boolean =>
   (!isJsonArray(value) && !isJsonObject(value)) || isSecretOrTemplate(value) || unresolvedMarkerOf(value) !== undefined;
 
+/** Whether a leaf uses no secret. A reference with extra fields is not resolved, so it is plain. Null is not. */
 const isPlain = (leaf: JsonValue): boolean =>
   leaf !== null && (unresolvedMarkerOf(leaf) !== undefined || secretsIn(leaf).length === 0);
 
@@ -149,6 +156,7 @@ class Comparison {
     const password = newLeaves.find(({ value }) =>
       typeof value === 'string' ? looksLikePassword(name, value) : isPasswordName(name),
     );
+    // Each use of a secret that the write adds accounts for one removed reference to that secret.
     const movedCounts = new Map<string, number>();
     for (const secret of added.flatMap(({ value }) => secretsIn(value)))
       movedCounts.set(secret, (movedCounts.get(secret) ?? 0) + 1);

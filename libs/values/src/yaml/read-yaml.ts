@@ -51,6 +51,7 @@ export function readYaml(text: string, earlierAnchors: EarlierAnchors = new Map(
   } catch (error) {
     if (!(error instanceof YAMLException) || error.reason !== 'deficient indentation') throw toYamlError(error, text);
   }
+  // js-yaml rejects some indentation that most parsers accept. Retry with that corrected, and report original columns.
   const { indented, addedSpacesByLine } = indentFlows(text);
   try {
     return new YamlReader(indented, earlierAnchors).read();
@@ -83,7 +84,14 @@ const leadingEndMarker = /^(?:[ \t]*(?:#.*)?(?:\r\n|\n|\r))*\.\.\.(?=\s|$)/;
 /** Characters that are line breaks in YAML 1.1 but not in 1.2. */
 const yaml11LineBreak = /[\u0085\u2028\u2029]/;
 
-/** Builds a JSON value from the events of the YAML parser. */
+/** The header of a block scalar with an explicit indentation, such as `|2`, at the end of a text. */
+const indentedBlockHeader = /[|>][-+]?\d[-+]?[ \t]*(?:#.*)?[\r\n]+$/;
+
+/**
+ * Builds a JSON value from the events of the YAML parser. A document, a sequence and a mapping each have one event at
+ * their start, then the events of their content, and a `POP` event at their end. An event's offsets, such as
+ * `tagStart` and `anchorStart`, are negative if the node lacks that part.
+ */
 class YamlReader {
   readonly #events: readonly Event[];
   /** An anchor maps to undefined while its value is being read. */
@@ -91,6 +99,7 @@ class YamlReader {
   #nextEventIndex = 0;
   /** The offset of the last node that has a position. */
   #offset = 0;
+  /** The approximate JSON length of everything read so far, with aliases expanded. */
   #expandedLength = 0;
   #maxDepthSeen = 0;
 
@@ -116,10 +125,7 @@ class YamlReader {
     const [, first] = this.#events;
     if (!first || isEmptyNode(first))
       throw yamlErrorAt(this.text, 0, 'The document is empty: write null if that is intended');
-    if (
-      first.type === EVENT_ID.SCALAR &&
-      /[|>][-+]?\d[-+]?[ \t]*(?:#.*)?[\r\n]+$/.test(this.text.slice(0, first.valueStart))
-    )
+    if (first.type === EVENT_ID.SCALAR && indentedBlockHeader.test(this.text.slice(0, first.valueStart)))
       this.#fail(
         'YAML parsers disagree about the indentation of this string: put it in double quotes',
         first.valueStart,
@@ -133,6 +139,7 @@ class YamlReader {
 
   /** Whether the only other document is a final `---` without content, which many generators write. */
   #isLastDocumentEmpty(): boolean {
+    // The events are: the first document's end, the second one's start, its content and its end.
     const [, , content, , ...others] = this.#events.slice(this.#nextEventIndex);
     return others.length === 0 && isEmptyNode(content);
   }
@@ -151,12 +158,17 @@ class YamlReader {
       throw new Error('expected a value event');
     if (event.anchorStart < 0) return this.#readValue(event, level);
     const name = this.text.slice(event.anchorStart, event.anchorEnd);
-    const [size, deepest] = [this.#expandedLength, this.#maxDepthSeen];
+    // Measure the anchored value on its own, because each alias adds its size and depth again.
+    const [lengthBefore, maxDepthBefore] = [this.#expandedLength, this.#maxDepthSeen];
     this.#maxDepthSeen = level - 1;
     this.#anchors.set(name, undefined);
     const value = this.#readValue(event, level);
-    this.#anchors.set(name, { value, size: this.#expandedLength - size, depth: this.#maxDepthSeen - level + 1 });
-    this.#maxDepthSeen = Math.max(this.#maxDepthSeen, deepest);
+    this.#anchors.set(name, {
+      value,
+      size: this.#expandedLength - lengthBefore,
+      depth: this.#maxDepthSeen - level + 1,
+    });
+    this.#maxDepthSeen = Math.max(this.#maxDepthSeen, maxDepthBefore);
     return value;
   }
 
@@ -225,8 +237,12 @@ class YamlReader {
     if (event?.type === EVENT_ID.SCALAR) {
       this.#nextEventIndex++;
       const isPlain = event.style === SCALAR_STYLE.PLAIN && event.tagStart < 0;
-      if (isPlain && event.valueEnd - event.valueStart === 2 && this.text.startsWith('<<', event.valueStart))
-        return void (this.#offset = event.valueStart);
+      const isMergeKey =
+        isPlain && event.valueEnd - event.valueStart === 2 && this.text.startsWith('<<', event.valueStart);
+      if (isMergeKey) {
+        this.#offset = event.valueStart;
+        return undefined;
+      }
       const name = String(this.#readScalar(event, keyOfPlain));
       if (event.anchorStart >= 0) {
         const value = isPlain ? this.#readScalar(event, valueOfPlain) : name;

@@ -31,7 +31,10 @@ const MAX_BACKOFF_MS = 2_000;
 /** The sender is considered lost after this long without progress. */
 const PROGRESS_TIMEOUT_MS = 60_000;
 
-/** Downloads one snapshot part by part, skipping what has already been downloaded. */
+/**
+ * Downloads one snapshot part by part, skipping what has already been downloaded. A snapshot consists of the files in
+ * its manifest and the history, which is the content of the append-only tables.
+ */
 export class SnapshotPull {
   private isCancelled = false;
   private readonly diskSpace: DiskSpaceGuard;
@@ -130,6 +133,7 @@ export class SnapshotPull {
           await transport.request(manifest.nodeId, method, body, { timeoutMs: REQUEST_TIMEOUT_MS, lane: 'bulk' }),
         );
       } catch (error) {
+        // `decodePart` throws a RangeError for a part that was corrupted in transit.
         const isTransient =
           error instanceof RangeError || (error instanceof PeerError && transientErrorCodes.has(error.code));
         if (!isTransient || clock.monotonic() - startedAt > PROGRESS_TIMEOUT_MS) throw error;

@@ -51,7 +51,17 @@ const RETRY_MS = 5_000;
  */
 const MAX_PAUSE_MS = 100;
 
-/** Takes a snapshot when a member needs one, and serves its content to the members that pull it. */
+/**
+ * Takes a snapshot when a member needs one, and serves its content to the members that pull it. One snapshot at a time
+ * is kept on disk. Its message carries only a manifest, and the member then sends these requests:
+ *
+ * - `snapshot/chunk`: a part of one of the manifest's files
+ * - `snapshot/history`: a part of the append-only tables, which is read from the database
+ * - `snapshot/alive`: a keepalive during the installation
+ * - `snapshot/done`: the outcome, which is passed on to `report`
+ *
+ * A member that rebuilds its database before its core starts asks for the manifest itself, with `snapshot/offer`.
+ */
 export class SnapshotSender {
   private prepared: PreparedSnapshot | undefined;
   /** Set while a snapshot is being taken. The log must retain the entries after `from` in the meantime. */
