@@ -55,15 +55,22 @@ const emptyReport = { kept: [], ended: [], skipped: [], unmerged: [], older: [],
 /** The fields that select what is promoted. `expected` pins the versions that a dry run showed. */
 export type PromotionScope = Pick<PromoteDto, 'from' | 'keys' | 'expected' | 'include' | 'mergeText' | 'keepConflicts'>;
 
+/** Matches the canonical JSON of a content that is one string or one template. */
+const textContentPattern = /^(?:\{"\$template":)?"/;
+
 type SeriesChanges = Pick<SeriesInput, 'items' | 'linkedItems' | 'isPromotion' | 'findWarnings'>;
 
 interface Plan {
   readonly promotion: PromotionInput;
   /** The configs whose overrides in the source are promoted too, because the caller listed them in `include`. */
   readonly includedConfigs: readonly IncludedConfig[];
+  /** The remaining configs to promote. */
   readonly otherConfigs: readonly PlannedConfig[];
+  /** The configs that hold a temporary value in the source. */
   readonly skipped: readonly SkippedConfigDto[];
+  /** The multiline texts that both the base project and the target changed, and whose lines are not merged. */
   readonly unmerged: readonly UnmergedTextDto[];
+  /** The read-only copies of configs that another project shares. */
   readonly linkedConfigs: readonly LinkedConfigDto[];
 }
 
@@ -90,6 +97,7 @@ export class PromotionsService {
     const plan = await this.#plan(projectId, dto, context);
     const { promotion, skipped, unmerged } = plan;
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
+    // The response marks the overrides that all environments share, but only if the caller may read all of them.
     const siblingIds = Array.from(environmentsOf(this.consensus.state, promotion.parentId), (each) => each.projectId);
     const comparedIds = siblingIds.every((id) => canView(this.consensus, id, context)) ? siblingIds : [];
     // `leftBehind` may fill at most a quarter of the response, to leave room for a dry run's diffs.
@@ -186,7 +194,7 @@ export class PromotionsService {
     const found = included.flatMap(({ promoted: { key, unmerged } }) =>
       unmerged ? describeUnmerged(key, unmerged) : [],
     );
-    const texts = planned.filter(({ current }) => /^(?:\{"\$template":)?"/.test(current?.content ?? ''));
+    const texts = planned.filter(({ current }) => textContentPattern.test(current?.content ?? ''));
     for await (const { key, unmerged } of this.promotedChanges.compute(texts, promotion))
       if (unmerged) found.push(describeUnmerged(key, unmerged));
     return found;
@@ -250,7 +258,7 @@ export class PromotionsService {
       await slicer.next();
     }
     if (!errors.isEmpty) reject('config-not-found', { errors: errors.toArray() });
-    return { ...promotion, textMode: keepConflicts ? 'keep-conflicts' : mergeText === false ? 'whole' : 'merge' };
+    return { ...promotion, textMode: textModeOf({ mergeText, keepConflicts }) };
   }
 
   #describeMissing(fromId: string, key: string): string {
@@ -277,6 +285,11 @@ export class PromotionsService {
       reject('project-not-found', "This operation reads the environment's base project, where you have no role.");
     }
   }
+}
+
+function textModeOf({ mergeText, keepConflicts }: PromotionScope): PromotionInput['textMode'] {
+  if (keepConflicts) return 'keep-conflicts';
+  return mergeText === false ? 'whole' : 'merge';
 }
 
 /** Promoting a source's override also writes the base project and the source, so an error must name its project. */

@@ -44,7 +44,9 @@ export async function replaceInJson(
   const canReplaceNumbers = numberPattern.test(find) && numberPattern.test(replace);
   const escapedFind = JSON.stringify(find).slice(1, -1);
   const slicer = new TimeSlicer();
-  let [result, copiedUpTo, resultLength] = ['', 0, content.length];
+  let result = '';
+  let copiedUpTo = 0;
+  let resultLength = content.length;
   let hasPartialMatch = false;
   for (const { 0: token, index: start } of content.matchAll(tokenPattern)) {
     if (slicer.isOver) await slicer.next();
@@ -57,17 +59,20 @@ export async function replaceInJson(
     if (isSecretName) continue;
     const text = isString ? (JSON.parse(token) as string) : token;
     const isTemplate = isString && content[end] === '}' && content.endsWith(templatePrefix, start);
+    // Only literals are searched. A template has literals and placeholders, and any other value is one literal.
+    const segments = isTemplate ? parseTemplate(text) : [{ kind: 'literal', source: text }];
     let replaced = '';
-    for (const { kind, source } of isTemplate ? parseTemplate(text) : [{ kind: 'literal', source: text }]) {
+    for (const { kind, source } of segments) {
       const { parts, excerpt } = kind === 'literal' ? splitAtMatches(source, replacement) : { parts: [source] };
       if (listener && excerpt !== undefined && !hasPartialMatch) {
         hasPartialMatch = true;
         listener.onMatch(maskedExcerpt(source, { key: listener.key, pointer: pointerAt(content, start) }, replacement));
       }
       // Check the length before building the result, which can be a thousand times longer than the input.
-      resultLength += (parts.length - 1) * (replace.length - find.length);
+      const matchCount = parts.length - 1;
+      resultLength += matchCount * (replace.length - find.length);
       if (resultLength > maxLength) return null;
-      replaced += isTemplate && parts.length > 1 ? escapePlaceholders(parts.join(replace)) : parts.join(replace);
+      replaced += isTemplate && matchCount > 0 ? escapePlaceholders(parts.join(replace)) : parts.join(replace);
     }
     result += content.slice(copiedUpTo, start) + (isString ? JSON.stringify(replaced) : replace);
     copiedUpTo = end;
@@ -114,6 +119,7 @@ function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
   let excerpt: string | undefined;
   let copiedUpTo = 0;
   // Text that already equals the replacement is kept, so that repeating `db` → `new-db` does not make `new-new-db`.
+  // `nextReplacedAt` is the offset of the next such text, or -1 if there is none.
   let nextReplacedAt = replace.includes(find) ? text.indexOf(replace) : -1;
   for (let start = text.indexOf(find); start >= 0; start = text.indexOf(find, Math.max(copiedUpTo, start + 1))) {
     const end = start + find.length;

@@ -37,17 +37,21 @@ interface ChangeDetails {
   readonly partialMatch: PartialMatchDto | undefined;
 }
 
+/** A read-only copy of a shared config. It contains the text, but only its owner can change it. */
 interface OmittedCopy {
   readonly copy: LinkedConfigDto;
   /** The number of changes that precede it, which decides the page that lists it. */
   readonly changeCount: number;
 }
 
+/** A match that is not replaced, because it is inside a longer word or number. */
 interface SkippedMatch extends Pick<OmittedCopy, 'changeCount'> {
   readonly match: PartialMatchDto;
 }
 
+/** `#generateChanges` fills these lists while its changes are consumed. They can reach beyond the page. */
 interface Findings {
+  /** One entry per change, in the same order. */
   readonly details: ChangeDetails[];
   readonly omitted: OmittedCopy[];
   readonly skipped: SkippedMatch[];
@@ -145,7 +149,7 @@ export class ReplacementsService {
       const replacesParts = dto.whole === false;
       if (match && !replacesParts && skipped.length < maxSkippedMatches)
         skipped.push({ match, changeCount: details.length });
-      if (newContent === undefined) continue;
+      if (newContent === undefined) continue; // Nothing was replaced.
       const copy = omitIfCopy(this.consensus.state, config);
       if (copy) {
         omitted.push({ copy, changeCount: details.length });
@@ -184,7 +188,10 @@ export class ReplacementsService {
     }
   }
 
-  /** Searches one project from the key `after`. `includesAfter` means that the previous page left that key out. */
+  /**
+   * Searches the keys of one project that follow the key `after`. With `includesAfter`, the key `after` is yielded too,
+   * because the previous page ended at that key before it reached this project.
+   */
   async *#search(
     text: string,
     { projectId, after, includesAfter }: { projectId: string; after: string | undefined; includesAfter: boolean },

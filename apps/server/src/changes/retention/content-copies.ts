@@ -1,7 +1,8 @@
-// Finds the other versions, change request items and comments that hold a value from the versions being erased. Unless
-// noted, the SQL parameters are: $1 project, $2 key, $3 erased versions, $4 projects to search, $5 values.
+// Finds the other versions, change request items and comments that hold a value from the versions being erased.
+// `findCopies` first guesses which values have leaked, and then searches each of the three tables for those values.
 import type { EntityManager } from 'typeorm';
 import type { ConfigName } from '../../common/config-name';
+import { requestIdOfItem } from './derived-items';
 
 /** Shorter strings would match unrelated values. */
 const minValueLength = 8;
@@ -24,91 +25,96 @@ export interface ContentCopies {
   readonly isComplete: boolean;
 }
 
-const erasedContents = 'SELECT content FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ANY ($3)';
+/** The placeholders that identify the erased versions. Every query except `commentsSql` starts with these three. */
+const erased = { projectId: '$1', key: '$2', versions: '$3' } as const;
+/** The further placeholders of `versionsSql` and `itemsSql`: the projects to search, and the values to search for. */
+const search = { projectIds: '$4', values: '$5' } as const;
+
+const erasedRevisions = `config_revisions
+  WHERE project_id = ${erased.projectId} AND key = ${erased.key} AND version = ANY (${erased.versions})`;
+const erasedContents = `SELECT content FROM ${erasedRevisions}`;
+
+/** Group 1 is the text of a JSON string, still escaped. Group 2 is a following colon, which marks a field name. */
+const jsonStringPattern = String.raw`"((?:[^"\\]|\\.)*)"(:?)`;
+/** A line break inside a JSON string is two characters, a backslash and `n`. */
+const escapedLineBreak = String.raw`\n`;
+/** A run of characters between separators, such as `s3cret-pw` in `db://app:s3cret-pw@host`. SQL reads `''` as `'`. */
+const partPattern = String.raw`[^\s:@/=,;&?<>"''\\]{${minValueLength},}`;
+/** A plain word has only letters and underscores, so this pattern does not match it. */
+const nonWordCharacterPattern = '[^[:alpha:]_]';
 
 /**
  * Guesses the leaked values: the `lines` and `parts` that the erased versions have and the current version lacks.
- * - `lines`: each line of each JSON string. `string[2]` captures a following colon, which marks a field name to skip.
- * - `parts`: the lines split at separators, such as `s3cret-pw` in `db://app:s3cret-pw@host`. Plain words are skipped.
+ * - `lines`: each line of each JSON string that is not a field name.
+ * - `parts`: the lines split at separators, without the plain words.
  * PostgreSQL does the work, so that large contents do not block the event loop.
  */
-const guessesSql = String.raw`WITH lines AS (
+const guessesSql = `WITH lines AS (
     SELECT is_current, btrim(line) AS line FROM (
       SELECT content, false AS is_current FROM (${erasedContents}) AS erased
-      UNION ALL SELECT content, true FROM configs WHERE project_id = $1 AND key = $2
+      UNION ALL SELECT content, true FROM configs WHERE project_id = ${erased.projectId} AND key = ${erased.key}
     ) AS source,
-    regexp_matches(content, '"((?:[^"\\]|\\.)*)"(:?)', 'g') AS string,
-    unnest(string_to_array(string[1], '\n')) AS line WHERE string[2] = ''
+    regexp_matches(content, '${jsonStringPattern}', 'g') AS string,
+    unnest(string_to_array(string[1], '${escapedLineBreak}')) AS line WHERE string[2] = ''
   ), parts AS (
-    SELECT is_current, part[1] AS line FROM lines, regexp_matches(line, '[^\s:@/=,;&?<>"''\\]{${minValueLength},}', 'g') AS part
-    WHERE part[1] ~ '[^[:alpha:]_]'
+    SELECT is_current, part[1] AS line FROM lines, regexp_matches(line, '${partPattern}', 'g') AS part
+    WHERE part[1] ~ '${nonWordCharacterPattern}'
   )
   SELECT line FROM (TABLE lines UNION ALL TABLE parts) AS candidate
   WHERE length(line) >= ${minValueLength} GROUP BY line HAVING NOT bool_or(is_current)
   LIMIT ${maxValues + 1}`;
 
-/** Selects a row if one of the versions contains the text $4, or may have contained it before it was removed. */
-const containsTextSql = `SELECT FROM (${erasedContents}) AS erased WHERE content IS NULL OR strpos(content, $4) > 0 LIMIT 1`;
+/** Computes `Copy.match` for a row that has a `content` column. The result is NULL if the row is no copy. */
+const matchColumn = (searchedText: string): string => `CASE
+    WHEN content IN (${erasedContents}) THEN 'content'
+    WHEN EXISTS (SELECT FROM unnest(${search.values}::text[]) AS value WHERE strpos(${searchedText}, value) > 0) THEN 'value'
+  END AS match`;
 
-const matchColumn = (text: string): string => `CASE WHEN content IN (${erasedContents}) THEN 'content'
-  WHEN EXISTS (SELECT FROM unnest($5::text[]) AS value WHERE strpos(${text}, value) > 0) THEN 'value' END AS match`;
+/** If a key has too many rows, only the rows that were written closest to the erased versions are searched. */
+const limitToNearest = (logIndexColumn: string): string =>
+  `ORDER BY abs(${logIndexColumn} - (SELECT min(mod_index) FROM ${erasedRevisions})) LIMIT ${maxRowsPerTable}`;
 
-/** If a key has too many rows, those that were written closest to the erased versions are searched. */
-const limitToNearest = (index: string): string => `ORDER BY abs(${index} - (
-    SELECT min(mod_index) FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ANY ($3)
-  )) LIMIT ${maxRowsPerTable}`;
-
-/** A linked copy is erased with its source, so it is reported only if that is pruned and not among the erased versions. */
-const isCoveredBySource = `EXISTS (
+/**
+ * True if the revision with this alias is a linked copy of a source version that is being erased now, or that still
+ * has its content. Such a copy needs no report, because erasing the source version also erases the copy.
+ */
+const isCoveredBySource = (revision: string): string => `EXISTS (
     SELECT FROM config_revisions AS source
-    WHERE searched.source_project_id = $1 AND source.project_id = $1 AND source.key = $2
-      AND source.version = searched.source_version AND (source.content IS NOT NULL OR source.version = ANY ($3)))`;
+    WHERE ${revision}.source_project_id = ${erased.projectId}
+      AND source.project_id = ${erased.projectId} AND source.key = ${erased.key}
+      AND source.version = ${revision}.source_version
+      AND (source.content IS NOT NULL OR source.version = ANY (${erased.versions})))`;
 
 const versionsSql = `SELECT project_id AS "projectId", version, ${matchColumn('content')} FROM (
     SELECT project_id, version, content FROM config_revisions AS searched
-    WHERE project_id = ANY ($4) AND key = $2 AND content IS NOT NULL AND NOT (project_id = $1 AND version = ANY ($3))
-      AND NOT ${isCoveredBySource}
+    WHERE project_id = ANY (${search.projectIds}) AND key = ${erased.key} AND content IS NOT NULL
+      AND NOT (project_id = ${erased.projectId} AND version = ANY (${erased.versions}))
+      AND NOT ${isCoveredBySource('searched')}
     ${limitToNearest('mod_index')}
   ) AS revision`;
 
-/** The event type matters, because the same log entry can also withdraw another change request. */
-const requestIdOfItem = `(SELECT request_id FROM request_events WHERE index = item.index AND type IN ('opened', 'edited') LIMIT 1)`;
-
-const itemsSql = `SELECT project_id AS "projectId", index, ${requestIdOfItem} AS "requestId", ${matchColumn('concat(content, patch, guards)')}
+const itemsSql = `SELECT project_id AS "projectId", index, ${requestIdOfItem('item')} AS "requestId",
+    ${matchColumn('concat(content, patch, guards)')}
   FROM (
     SELECT project_id, index, content, patch, guards FROM request_items
-    WHERE project_id = ANY ($4) AND key = $2 AND content_removed IS NULL ${limitToNearest('index')}
+    WHERE project_id = ANY (${search.projectIds}) AND key = ${erased.key} AND content_removed IS NULL
+    ${limitToNearest('index')}
   ) AS item`;
 
-/** A comment belongs to no key, so all comments in the projects $1 are searched for the values $2. */
+/**
+ * A comment belongs to no key, so all comments in the projects $1 are searched for the values $2. The values are
+ * escaped as in JSON, so `to_json` escapes the comment in the same way.
+ */
 const commentsSql = `SELECT index, request_id AS "requestId",
     (SELECT id FROM unnest(string_to_array(project_ids, ',')) AS id WHERE id = ANY ($1::text[]) LIMIT 1) AS "projectId"
   FROM request_comments, to_json(text) AS quoted WHERE string_to_array(project_ids, ',') && $1::text[]
     AND EXISTS (SELECT FROM unnest($2::text[]) AS value WHERE strpos(quoted::text, value) > 0)
   ORDER BY index LIMIT ${maxRowsPerTable}`;
 
-/** Selects the change request items that derive from one of the versions. Here, $4 lists only the environments. */
-const derivedItemsSql = `SELECT index FROM request_items AS item
-  WHERE project_id = $1 AND key = $2 AND content_removed IS NULL AND (
-    -- The item replaces the version, creates it, or rolls back to it.
-    expected_version = ANY ($3) OR expected_version + 1 = ANY ($3) OR target_version = ANY ($3)
-    -- A patch can apply to a later version than expected, so only its changeset tells which one it created.
-    OR (patch IS NOT NULL AND EXISTS (
-      SELECT FROM changesets JOIN changeset_items AS published USING (index)
-      WHERE changesets.id = ${requestIdOfItem} AND published.project_id = $1 AND published.key = $2 AND published.version = ANY ($3))))
-  UNION SELECT index FROM request_items -- The item promotes the version to an environment.
-  WHERE project_id = ANY ($4) AND key = $2 AND content_removed IS NULL AND base_version = ANY ($3)`;
-
-export async function findDerivedItems(
-  transaction: EntityManager,
-  { projectId, key }: ConfigName,
-  versions: readonly number[],
-  environmentIds: readonly string[],
-): Promise<readonly number[]> {
-  const parameters = [projectId, key, versions, environmentIds];
-  const rows = await transaction.query<{ index: string }[]>(derivedItemsSql, parameters);
-  return rows.map(({ index }) => Number(index));
-}
+const textPlaceholder = '$4';
+/** Selects a row if an erased version contains the text, or may have contained it before its content was removed. */
+const containsTextSql = `SELECT FROM (${erasedContents}) AS erased
+  WHERE content IS NULL OR strpos(content, ${textPlaceholder}) > 0 LIMIT 1`;
 
 /** Searches the same key in these projects for the guessed values and `searchText`. It must run before the erasure. */
 export async function findCopies(
@@ -118,11 +124,12 @@ export async function findCopies(
   projectIds: readonly string[],
   searchText?: string,
 ): Promise<ContentCopies> {
-  const guesses = await transaction.query<{ line: string }[]>(guessesSql, [projectId, key, versions]);
+  const erasedParameters = [projectId, key, versions];
+  const guesses = await transaction.query<{ line: string }[]>(guessesSql, erasedParameters);
   const values = guesses.slice(0, maxValues).map(({ line }) => line);
   const text = searchText === undefined ? undefined : JSON.stringify(searchText).slice(1, -1);
   if (text !== undefined) values.push(text);
-  const parameters = [projectId, key, versions, projectIds, values];
+  const parameters = [...erasedParameters, projectIds, values];
   type Searched<Row> = (Row | { readonly match: null })[];
   const revisions = await transaction.query<Searched<Copy & { version: number }>>(versionsSql, parameters);
   const items = await transaction.query<Searched<Copy & { index: string; requestId: string }>>(itemsSql, parameters);
@@ -133,7 +140,7 @@ export async function findCopies(
   const isConclusive =
     text === undefined
       ? guesses.length > 0 && guesses.length <= maxValues
-      : (await transaction.query<unknown[]>(containsTextSql, [projectId, key, versions, text])).length > 0;
+      : (await transaction.query<unknown[]>(containsTextSql, [...erasedParameters, text])).length > 0;
   return {
     versions: revisions.filter((row) => row.match !== null),
     items: items.filter((row) => row.match !== null).map((row) => ({ ...row, index: Number(row.index) })),

@@ -12,7 +12,8 @@ import { environmentOf } from '../../access/projects/environment.rules';
 import { findProjectLabel } from '../../access/projects/project.rules';
 import { type CopiedVersions, eraseVersionsAndCopies } from './commands/erase-copies.command';
 import { eraseVersions, requireVersions } from './commands/erase-versions.command';
-import { type ContentCopies, type Copy, findCopies, findDerivedItems } from './content-copies';
+import { type ContentCopies, type Copy, findCopies } from './content-copies';
+import { findDerivedItems } from './derived-items';
 import type { EraseDto, ErasureDto, RemainingCopyDto } from './retention.dto';
 import { activeRequestsOf, environmentIdsOf } from './retention.rules';
 import type { ConfigName } from '../../common/config-name';
@@ -21,12 +22,16 @@ import { searchDependencies } from './version-dependencies';
 const deletionsSql = `SELECT version FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version = ANY ($3) AND operation = 'delete'`;
 
-/** Selects the versions that copy the erased ones, in current and former consumers. */
+/** Selects the versions that copy the erased ones, in the projects that link or once linked the config (consumers). */
 const copiedVersionsSql = `SELECT project_id AS "projectId", array_agg(version ORDER BY version) AS versions
   FROM config_revisions WHERE source_project_id = $1 AND key = $2 AND source_version = ANY ($3) AND operation <> 'delete'
   GROUP BY project_id ORDER BY project_id`;
 
-/** Erases the contents of config versions, for example after a leak, and reports where copies of them remain. */
+/**
+ * Erases the contents of config versions, for example after a leak. Two kinds of copy are handled differently:
+ * - The linked copies (`copiedVersions`) and some change request items (`itemIndexes`) are erased with the versions.
+ * - Any other version, item or comment that holds a leaked value is only reported, in `remainingCopies`.
+ */
 @Injectable()
 export class ErasuresService {
   constructor(

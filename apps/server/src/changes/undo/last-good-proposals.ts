@@ -13,7 +13,10 @@ import { type LastGoodConfig, LastGoodValues, type LastGoodVersion } from './las
 import { type Proposal, ProposedChanges } from './proposed-changes';
 import type { ChangedSecretDto, RestorationDto, RestoreDto } from './restorations.dto';
 
-/** Previews the restore of the last good values of a project's worse apps. */
+/**
+ * Previews the restore of the last good values of a project's worse apps (`last-good-values.ts` defines both terms).
+ * The preview also names what the restore cannot bring back: secrets, linked copies, and pruned or erased contents.
+ */
 @Injectable()
 export class LastGoodProposals {
   constructor(
@@ -38,7 +41,8 @@ export class LastGoodProposals {
     const changedSecrets = new Map<string, LastGoodConfig>();
     const changes = this.#generateChanges(available, changedSecrets, context);
     const asOrdinaryWrite = await this.proposals.propose(changes, context);
-    // The preview must show the errors of the write itself, which is recognized only if it is complete.
+    // A complete restore may skip required stages, so it has other errors than a plain write. If `recognize` accepts
+    // the items as complete, preview them again with the `planned` fields that it adds.
     const planned = await this.lastGood.recognize(asOrdinaryWrite.items, { isRollback: true }, context);
     const isRecognized = planned.some((item) => item.planned);
     const proposal = isRecognized ? await this.proposals.propose(planned, context) : asOrdinaryWrite;
@@ -55,8 +59,8 @@ export class LastGoodProposals {
   }
 
   /**
-   * Secrets are not restored, so this also collects those that the last good contents use and that have changed, each
-   * with the oldest such content.
+   * Yields the restoring changes. Secrets are not restored, so this also fills `changedSecrets`: it maps
+   * each secret that has changed since to the oldest last good config that uses the secret.
    */
   async *#generateChanges(
     versions: readonly LastGoodVersion[],
@@ -86,7 +90,10 @@ export class LastGoodProposals {
     }
   }
 
-  /** An undo reverses only the latest rotation, so it restores the last good value only if no other came before it. */
+  /**
+   * Tells for each secret whether an undo would restore its last good value. An undo reverses only the latest rotation,
+   * so the secret must have changed only once, and its previous value must still be kept.
+   */
   async #describeSecrets(
     changedSecrets: ReadonlyMap<string, LastGoodConfig>,
     { deadline }: RequestContext,

@@ -1,5 +1,6 @@
-// Plans the restore of the last good values of the apps that are worse, and recognizes a write that carries it out.
-// Change health knows the log index at which each config was last good. This file loads the contents from then.
+// An app is "worse" if change health (`safety/change-health/`) has seen it degrade after a change. Its "last good
+// values" are the contents that its configs had when it last worked well. Change health knows the log index of that
+// time for each config. This file loads the contents, plans their restore, and recognizes a write that carries it out.
 import { Injectable } from '@nestjs/common';
 import { inBatches } from '../../common/batches';
 import { type ConfigName, isSameConfig } from '../../common/config-name';
@@ -51,10 +52,15 @@ type Submission = Pick<RequestOptions, 'isRollback' | 'stages'> & {
   readonly until?: string | null | undefined;
 };
 
+/** Selects the revision of a project at the log index of `requested`, a row of `lastGoodVersionsSql`. */
 const revisionAtSql = (projectId: string): string => `SELECT * FROM config_revisions
   WHERE project_id = ${projectId} AND key = requested.key AND mod_index <= requested.index ORDER BY version DESC LIMIT 1`;
 
-/** Selects the oldest requested version of each key. A consumer's index counts only if it had the link at that time. */
+/**
+ * Selects the last good version of each key in the project $1. $2 to $4 are the fields of the `LastGoodIndex` entries.
+ * If a key has several entries, the oldest wins. An entry of another project (a consumer) counts only if that project
+ * had a linked `copy` at the entry's index. A key without a `successor` version is unchanged, and is left out.
+ */
 const lastGoodVersionsSql = `SELECT DISTINCT ON (requested.key) $1::text AS "projectId", requested.key,
     requested.index::float8 AS index, good.version, good.base_version AS "baseVersion",
     coalesce(octet_length(good.content), 0) AS bytes, good.content_removed IS NOT NULL AS "isRemoved",
@@ -72,6 +78,7 @@ const batchLimits = { items: 50, size: 4 * 1024 ** 2 } as const;
 
 @Injectable()
 export class LastGoodValues {
+  /** `WorseAppsProvider` replaces this default at startup, through `provideWorseApps`. */
   #findWorseApps: (projectId: string) => WorseApps = () => ({ names: [], indexes: [] });
 
   constructor(
@@ -80,7 +87,7 @@ export class LastGoodValues {
     private readonly versions: ConfigVersions,
   ) {}
 
-  /** Lets the feature that judges apps, which depends on this one, report what the log shows about a project. */
+  /** Change health depends on this feature, so it cannot be injected here. It registers its lookup instead. */
   provideWorseApps(findWorseApps: (projectId: string) => WorseApps): void {
     this.#findWorseApps = findWorseApps;
   }
@@ -103,7 +110,10 @@ export class LastGoodValues {
     return { worseApps, versions: rows.toSorted((a, b) => (a.key < b.key ? -1 : 1)) };
   }
 
-  /** Only its source writes a copy, and a restore neither links nor unlinks a config. */
+  /**
+   * Returns whether the config was a linked copy then, or is one now. A restore skips such a config, because only the
+   * owning project writes a copy, and a restore neither links nor unlinks.
+   */
   isLinked(version: LastGoodVersion): boolean {
     return isCopy(version) || findCopy(this.consensus.state, version) !== undefined;
   }

@@ -5,6 +5,7 @@
 //
 // An item's `planned` fields, which clients cannot set, tell the write gate that the config has no later write
 // (`isExactUndo`), which temporary change stops owning values (`releases`), and which own values again (`restores`).
+// A "takeover" records values that a write took from a temporary change. Undoing the write gives them back.
 // The "base version" of an environment's config is the version of the base project that was last promoted to it.
 import { Injectable } from '@nestjs/common';
 import { type BaseContents, type ConfigState, jsonText, type LeftAlone } from '@config-guardian/values';

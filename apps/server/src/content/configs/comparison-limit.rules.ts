@@ -1,6 +1,7 @@
 // A write compares its config with each of the config's temporary changes, inside `apply` and so on every node's main
 // thread. This file estimates that work before the write is proposed. The unit is one short list entry, and the weights
 // follow CPU time, which `npm run bench -- stalls` checks.
+// A temporary change is an "owner" of the configs that it wrote. Its "inverse" holds the edits that its expiry applies.
 import {
   applyInverse,
   type Inverse,
@@ -40,24 +41,27 @@ export function enforceComparisonLimit(
   kind: keyof typeof maxWork = 'ordinary',
 ): void {
   const ownerCountOf = (config: ConfigName): number => temporaryValuesOf(state, config).length;
-  const compared = writes.filter(
-    (write) =>
-      (kind === 'temporary' || ownerCountOf(write) > 0) &&
-      !write.isUndoPreview &&
-      (write.writtenPaths !== undefined || write.content !== contentOf(state, write)),
-  );
+  const needsComparison = (write: Write): boolean => {
+    const involvesTemporaryChange = kind === 'temporary' || ownerCountOf(write) > 0;
+    if (!involvesTemporaryChange || write.isUndoPreview) return false;
+    // A patch takes over the paths that it names, even if the content stays the same.
+    return write.writtenPaths !== undefined || write.content !== contentOf(state, write);
+  };
+  const compared = writes.filter(needsComparison);
   const [first] = compared;
   // An undo and the first temporary change of a single config pass, however large the config is.
   if (!first || (compared.length === 1 && (kind === 'undo' || ownerCountOf(first) === 0))) return;
 
   // An expiry is never rejected, and writes all configs of its change at once. Those configs therefore share the limit.
   const ownerIds = new Set(compared.flatMap((write) => temporaryValuesOf(state, write).map((row) => row.requestId)));
-  const linked = [...ownerIds].flatMap((id) => configsOwnedBy(state, id));
-  const others = new Map(linked.map((config) => [nameOf(config), config]));
+  const ownedConfigs = [...ownerIds].flatMap((id) => configsOwnedBy(state, id));
+  const others = new Map(ownedConfigs.map((config) => [nameOf(config), config]));
   for (const write of compared) others.delete(nameOf(write));
+  // An expiry compares a config only with its remaining owners, so a config with a single owner costs nothing.
+  const comparedOnExpiry = [...others.values()].filter((config) => ownerCountOf(config) > 1);
 
   let remaining = maxWork[kind];
-  for (const write of [...compared, ...[...others.values()].filter((config) => ownerCountOf(config) > 1)])
+  for (const write of [...compared, ...comparedOnExpiry])
     for (const work of estimateWork(state, write)) {
       remaining -= work;
       if (remaining >= 0) continue;
@@ -85,13 +89,16 @@ function* estimateWork(state: StateView, write: Write): Generator<number> {
   for (const inverse of inversesOf(state, write)) {
     // An inverse holds the original of each list that it changed, but the list may have grown since.
     let listWork = 0;
-    for (const [pointer, leaf] of inverse.includes('"value":[') ? leavesOf(JSON.parse(inverse) as Inverse) : []) {
+    const mayHoldList = inverse.includes('"value":[');
+    for (const [pointer, leaf] of mayHoldList ? leavesOf(JSON.parse(inverse) as Inverse) : []) {
       documents ??= contents.map((content) => JSON.parse(content) as JsonValue);
       const work =
         workByPointer.get(pointer) ?? Math.max(...documents.map((root) => listWorkOf(listAt(root, pointer))));
       workByPointer.set(pointer, work);
       listWork += work;
-      yield workPerEdit * countEdits(listAt(applyInverse(leaf, undefined), pointer), listAt(documents[0], pointer));
+      const originalList = listAt(applyInverse(leaf, undefined), pointer);
+      const currentList = listAt(documents[0], pointer);
+      yield workPerEdit * countEdits(originalList, currentList);
     }
     const ownerWork = Math.max(sizeOf(inverse), listWork);
     largest = Math.max(largest, ownerWork);
@@ -106,7 +113,10 @@ function listAt(root: JsonValue | undefined, pointer: string): readonly JsonValu
   return isJsonArray(value) ? value : [];
 }
 
-/** Takes objects to be unchanged, because comparing them is slow and they weigh more already. */
+/**
+ * Estimates how many entries were added, removed or replaced. Entries that are objects count as unchanged, because
+ * comparing them is slow and `sizeOf` already weighs them more.
+ */
 function countEdits(original: readonly JsonValue[], current: readonly JsonValue[]): number {
   const start = original.findIndex((entry, index) => entry !== current[index]);
   if (start < 0) return current.length - original.length;
@@ -132,7 +142,7 @@ function sizeOf(json: string): number {
     else if (char === ']' || char === '}') depth -= 1;
     else if (char === '[' || char === '{') [depth, size] = [depth + 1, size + 2];
     else if (char === ',' || char === ':') size += 1 + (depth >> 3);
-    // A fraction may be one that is kept as written, which is slow to parse.
+    // A number with a decimal point may have to be kept as written, which is slow to parse.
     else if (char === '.') size += 2;
   }
   // Only so many lines of a text are ever aligned.

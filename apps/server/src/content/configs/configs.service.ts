@@ -41,7 +41,11 @@ interface ValidatedWrite extends ConfigName {
   readonly targetVersion?: number;
 }
 
-/** Reads and writes single configs. A write is validated on this node and then proposed to the cluster. */
+/**
+ * Reads and writes single configs. A write is validated on this node and then proposed to the cluster. Rejecting with
+ * `schema-changed` makes `validateAndPropose` validate again. `context.isUnconfirmed` means that the request skipped
+ * the read barrier, so this node's state may be stale.
+ */
 @Injectable()
 export class ConfigsService {
   constructor(

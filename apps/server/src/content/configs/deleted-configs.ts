@@ -105,8 +105,11 @@ export class DeletedConfigs {
 type Position = Pick<ConfigTombstoneEntity, 'modIndex' | 'key'>;
 
 /** Newest first. Configs deleted by the same log entry are sorted by key. */
-const newestFirst = (one: Position, other: Position): number =>
-  other.modIndex - one.modIndex || (one.key < other.key ? -1 : one.key > other.key ? 1 : 0);
+function newestFirst(one: Position, other: Position): number {
+  if (one.modIndex !== other.modIndex) return other.modIndex - one.modIndex;
+  if (one.key === other.key) return 0;
+  return one.key < other.key ? -1 : 1;
+}
 
 function parseCursor(cursor: string): Position {
   const [index = '', key = ''] = decodeCursor(cursor, 2);

@@ -3,8 +3,16 @@ import { safeInteger, timestamp } from '../../storage/database/columns';
 
 /** `ended` is the expiry of a temporary change, and `seen` is the acknowledgement of an emergency change. */
 export const requestEventTypes = [
-  ...(['opened', 'edited', 'approved', 'rejected', 'withdrawn', 'published', 'failed', 'ended'] as const),
-  ...(['emergency', 'seen'] as const),
+  'opened',
+  'edited',
+  'approved',
+  'rejected',
+  'withdrawn',
+  'published',
+  'failed',
+  'ended',
+  'emergency',
+  'seen',
 ] as const;
 export type RequestEventType = (typeof requestEventTypes)[number];
 

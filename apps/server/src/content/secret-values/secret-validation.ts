@@ -1,3 +1,9 @@
+// A content can use a secret in two ways:
+// - A reference, `{"$secret":"name"}`, stands for the whole value. Validation replaces the reference with a string.
+// - A template, `{"$template":"db://{{secret name}}@host"}`, has placeholders. Validation "hides" the template, so that
+//   the schema sees only a string of unknown text.
+// The caller decides `hasTemplates` for a whole content (see `decideTemplates`). If it is false, each `$template` in
+// the content is plain data.
 import { Injectable } from '@nestjs/common';
 import { isDeepStrictEqual } from 'node:util';
 import { JsonText, templateFilters } from '@config-guardian/values';
@@ -51,14 +57,14 @@ export class SecretValidation {
    */
   async validateWithPlaceholders(
     projectId: string,
-    original: string,
+    content: string,
     hasTemplates: boolean,
     validate: Validate,
   ): Promise<ValidationResult> {
-    if (!hasTemplates && !this.#hasReferences(projectId, original)) return validate(new JsonText(original));
-    const content = hasTemplates ? hideTemplates(original) : original;
-    const schemaErrors = await findErrorsOutsideSecrets(content, validate);
-    const errors = [...this.#unresolvableErrors(projectId, original, hasTemplates), ...schemaErrors];
+    if (!hasTemplates && !this.#hasReferences(projectId, content)) return validate(new JsonText(content));
+    const withoutTemplates = hasTemplates ? hideTemplates(content) : content;
+    const schemaErrors = await findErrorsOutsideSecrets(withoutTemplates, validate);
+    const errors = [...this.#unresolvableErrors(projectId, content, hasTemplates), ...schemaErrors];
     return { valid: errors.length === 0, errors };
   }
 
@@ -78,16 +84,22 @@ export class SecretValidation {
   }
 }
 
+/**
+ * Validates the content with a dummy string in place of each secret reference, and drops the errors about the dummy.
+ *
+ * An error's pointer normally tells whether the error is about a reference. But a long pointer is truncated, and can
+ * then equal the pointer of another value. In that case a second validation with another dummy decides: an error about
+ * another value is repeated exactly.
+ */
 async function findErrorsOutsideSecrets(content: string, validate: Validate): Promise<readonly ValidationError[]> {
-  const validateWith = (placeholder: string) => validate(new JsonText(resolveReferences(content, () => placeholder)));
-  const { errors } = await validateWith('a secret');
-  const secrets = secretsAt(content, errors);
-  // A truncated pointer may refer to a secret or to another value. To tell them apart, validate again with a
-  // different placeholder: errors about other values stay the same.
-  const isAmbiguous = ({ pointer }: ValidationError): boolean => secrets.has(pointer) && pointer.endsWith('…');
-  const secondErrors = errors.some(isAmbiguous) ? (await validateWith('secret')).errors : [];
+  const validateWithDummy = (dummy: string) => validate(new JsonText(resolveReferences(content, () => dummy)));
+  const { errors } = await validateWithDummy('a secret');
+  const secretNamesByPointer = secretsAt(content, errors);
+  const pointsToSecret = ({ pointer }: ValidationError): boolean => secretNamesByPointer.has(pointer);
+  const isAmbiguous = (error: ValidationError): boolean => pointsToSecret(error) && error.pointer.endsWith('…');
+  const secondErrors = errors.some(isAmbiguous) ? (await validateWithDummy('secret')).errors : [];
   const isRepeated = (error: ValidationError): boolean => secondErrors.some((other) => isDeepStrictEqual(other, error));
-  return errors.filter((error) => (isAmbiguous(error) ? isRepeated(error) : !secrets.has(error.pointer)));
+  return errors.filter((error) => (isAmbiguous(error) ? isRepeated(error) : !pointsToSecret(error)));
 }
 
 const missingSecretError = (pointer: string, name: string, where = ''): ValidationError => ({
@@ -103,8 +115,15 @@ const placeholderHint =
   `Write {{secret NAME}} or {{secret NAME | FILTER}} with one of the filters ${templateFilters.join(', ')}. ` +
   'For the literal text, write {{"{{secret"}}';
 
-/** Replacing the inner value would form a new template or reference: a secret's value would be parsed as a template. */
-const nestedConstruct = /\{"\$(?:template":\{"\$secret|secret":\{"\$template)":"/;
+/**
+ * Returns whether a reference is directly inside a `$template`, or a template directly inside a `$secret`. Resolving
+ * the inner object to a string would turn the outer one into a new template or reference, made of a secret's value.
+ */
+function nestsTemplateAndReference(content: string): boolean {
+  const referenceInTemplate = '{"$template":{"$secret":"';
+  const templateInReference = '{"$secret":{"$template":"';
+  return content.includes(referenceInTemplate) || content.includes(templateInReference);
+}
 
 function* findUnresolvable(
   content: string,
@@ -116,14 +135,14 @@ function* findUnresolvable(
     for (const { pointer, name } of locateReferences(content))
       if (!exists(name)) yield missingSecretError(pointer, name);
   if (!hasTemplates) return;
-  if (nestedConstruct.test(content)) {
+  if (nestsTemplateAndReference(content)) {
     const message = 'has "$template" and "$secret" directly inside each other. In a template, write {{secret NAME}}';
     yield { pointer: '/content', keyword: '$template', message };
   }
-  const parts = locateParts(content, (part) =>
+  const unresolvableParts = locateParts(content, (part) =>
     part.kind === 'secret' ? !exists(part.name) : part.kind === 'malformed',
   );
-  for (const { pointer, line, part } of parts) {
+  for (const { pointer, line, part } of unresolvableParts) {
     if (part.kind === 'secret') yield missingSecretError(pointer, part.name, ` in line ${line}`);
     else {
       const message = `has a malformed placeholder in line ${line}. ${placeholderHint}`;
@@ -132,7 +151,7 @@ function* findUnresolvable(
   }
 }
 
-/** Maps the pointers of these errors to the secrets at those locations. */
+/** Maps the pointers of these errors to the names of the secrets that are referenced at those locations. */
 function secretsAt(content: string, errors: readonly InputError[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   if (errors.length === 0) return names;

@@ -43,7 +43,11 @@ import { ReferenceIndex, type SecretUsage } from './reference-index';
 
 const maxValueBytes = 64 * 1024;
 
-/** Lists, sets, rotates and deletes the secrets of a project. */
+/**
+ * Lists, sets, rotates and deletes the secrets of a project. A rotation can keep the replaced value for an undo (the
+ * "kept value"). A "repetition" is a write of the current value, which is audited but changes nothing. `sealed` is the
+ * encrypted value, and is null in the row of a deleted secret.
+ */
 @Injectable()
 export class SecretsService {
   readonly #references = new ReferenceIndex();
@@ -81,7 +85,8 @@ export class SecretsService {
       const { state, now } = this.consensus;
       if (protectsSecrets(state, secret.projectId))
         requireVersion(secretOf(state, secret.projectId, secret.name), expectedVersion ?? null);
-      // Whatever can reject the write outside the log precedes the comparison, or an editor could test guesses unseen.
+      // All checks that reject without a log entry must run before `findRepetition` compares the values. Otherwise an
+      // editor could test guesses of the current value without leaving an audit record.
       authorizeDirectWrite(state, { ...secret, emergency }, context, now);
       context.warningReport?.record(findRotationWarnings(state, secret.projectId, secret.name), termsOf(dto));
       const keepPrevious = this.shouldKeepPrevious(secret, dto);
@@ -102,8 +107,8 @@ export class SecretsService {
   }
 
   /**
-   * Returns `repetition` if the write would change nothing. One that keeps no previous value still has an effect while
-   * a value is kept: it discards that value, which may have leaked.
+   * Returns `repetition` if the write would change nothing. Writing the current value without `keepPrevious` does have
+   * an effect while a kept value exists: the write discards the kept value, which may have leaked.
    */
   findRepetition(secret: SecretName, value: string, { keepPrevious }: Pick<Rotation, 'keepPrevious'>): Repeatable {
     const { state, now } = this.consensus;
@@ -138,8 +143,9 @@ export class SecretsService {
   }
 
   /**
-   * A user who wants to undo a running or halted rotation would reverse the published one before it instead. That
-   * restores a value which has probably been revoked.
+   * Rejects an undo while a newer rotation is in a running or halted rollout. The user probably means that rotation,
+   * but the undo would reverse the last published one, and restore a value that has probably been revoked. An emergency
+   * may proceed if the rollout is halted.
    */
   #requireNoUnpublishedRotation(secret: SecretEntity, { emergency }: UndoSecretDto, context: RequestContext): void {
     const { state } = this.consensus;
@@ -265,14 +271,14 @@ function requireName(name: string): void {
 }
 
 function requireValue(value: string): void {
-  const bytes = Buffer.byteLength(value);
-  const message =
-    bytes === 0
-      ? 'must not be empty'
-      : bytes > maxValueBytes
-        ? `is ${bytes} bytes long; the maximum is ${maxValueBytes}`
-        : /\p{Surrogate}/u.test(value)
-          ? 'must be valid Unicode, without unpaired surrogates'
-          : undefined;
+  const message = describeInvalidValue(value);
   if (message !== undefined) reject('validation-failed', { errors: [{ pointer: '/value', message }] });
+}
+
+function describeInvalidValue(value: string): string | undefined {
+  const bytes = Buffer.byteLength(value);
+  if (bytes === 0) return 'must not be empty';
+  if (bytes > maxValueBytes) return `is ${bytes} bytes long; the maximum is ${maxValueBytes}`;
+  if (/\p{Surrogate}/u.test(value)) return 'must be valid Unicode, without unpaired surrogates';
+  return undefined;
 }

@@ -59,13 +59,13 @@ const maxEdits = 100;
 
 const isServerFailure = ({ code }: Rejected): boolean => code === 'schema-changed' || problems[code].status >= 500;
 
-interface Start {
-  /** Whether it is published on opening if it needs no approval, although it has no `publishOnApproval`. */
+interface PublishOptions {
+  /** Publishes a new change request that needs no approval immediately, even without `publishOnApproval`. */
   readonly isImmediate?: boolean;
 }
 
 /** A temporary change cannot be written directly, so `until` alone does not ask for a review. */
-const startOf = ({ until, publishOnApproval }: CreateRequestDto): Start => ({
+const publishOptionsOf = ({ until, publishOnApproval }: CreateRequestDto): PublishOptions => ({
   isImmediate: Boolean(until) && publishOnApproval !== false,
 });
 
@@ -76,6 +76,11 @@ function ignoreRejection(error: unknown): void {
 /**
  * Opens, edits and reviews change requests. Opening, editing, rebasing and reopening each build metadata and items (one
  * per config), and pass them to `#propose`. `findRepeated` detects a retried HTTP request that was already applied.
+ *
+ * One HTTP request can run several commands. `deriveContext` gives each a stable ID, by which `#resume` finds it again:
+ * - `part N` opens a change request that is not the last of a series. N starts at 0. The last uses the original ID.
+ * - `publish N` publishes the Nth change request. N starts at 1.
+ * - `back`, derived from `publish N`, withdraws that change request because publishing it failed.
  */
 @Injectable()
 export class ChangeRequestsService {
@@ -94,15 +99,15 @@ export class ChangeRequestsService {
   ) {}
 
   async open(dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
-    const start = startOf(dto);
+    const publishOptions = publishOptionsOf(dto);
     if (this.consensus.findRepeated(context))
-      return this.#toResponse((await this.#resume(context, start)).ids, context);
+      return this.#toResponse((await this.#resume(context, publishOptions)).ids, context);
     const metadata = parseMetadata(this.consensus.state, dto);
     if (dto.items) {
       const items = await parseChangeInputs(dto.items);
       const undo = await this.#verifyUndo(dto.reverts, items, context);
       return this.#toResponse(
-        await this.openAll({ ...metadata, ...undo }, [{ items, isLast: true }], context, start),
+        await this.openAll({ ...metadata, ...undo }, [{ items, isLast: true }], context, publishOptions),
         context,
       );
     }
@@ -118,7 +123,7 @@ export class ChangeRequestsService {
       { ...metadata, note: withUnmergedNotice(metadata.note, unmerged) },
       batches,
       context,
-      start,
+      publishOptions,
     );
     if (ids.length === 0 && unmerged[0])
       reject('request-not-ready', `There is nothing to promote. ${unmerged[0].message}`);
@@ -165,9 +170,9 @@ export class ChangeRequestsService {
     metadata: ChangeRequestMetadata,
     batches: Iterable<Batch> | AsyncIterable<Batch>,
     context: RequestContext,
-    start: Start = {},
+    publishOptions: PublishOptions = {},
   ): Promise<readonly string[]> {
-    const { ids, requestedKeys, isFinished } = await this.#resume(context, start);
+    const { ids, requestedKeys, isFinished } = await this.#resume(context, publishOptions);
     if (isFinished) return ids;
     for await (const { items: planned, isLast } of batches) {
       // Several rollouts would try the parts of one change on different instances.
@@ -182,7 +187,7 @@ export class ChangeRequestsService {
       // A concurrent attempt may have split the items differently.
       if (repeated && (!isLast || ids.length > 0)) reject('outcome-unknown', { retryAfterSeconds: 1 });
       ids.push(result.id);
-      await this.#publishOrWithdraw(result.id, deriveContext(context, `publish ${ids.length}`), start);
+      await this.#publishOrWithdraw(result.id, deriveContext(context, `publish ${ids.length}`), publishOptions);
     }
     return ids;
   }
@@ -190,7 +195,7 @@ export class ChangeRequestsService {
   /** Finds the change requests that earlier attempts opened. The last of a series has the command ID of `context`. */
   async #resume(
     context: RequestContext,
-    start: Start = {},
+    publishOptions: PublishOptions = {},
   ): Promise<{ ids: string[]; requestedKeys: Set<string>; isFinished: boolean }> {
     const ids: string[] = [];
     const requestedKeys = new Set<string>();
@@ -209,7 +214,7 @@ export class ChangeRequestsService {
         );
       // The earlier attempt may have failed between opening and publishing.
       if (this.consensus.state.of(changeRequests).get(id)?.modIndex === opened.index)
-        await this.#publishOrWithdraw(id, publishContext, start);
+        await this.#publishOrWithdraw(id, publishContext, publishOptions);
       if (!part) return { ids, requestedKeys, isFinished: true };
       const { items } = await this.contents.read({ id, contentIndex: part.index }, context.deadline);
       for (const item of items) requestedKeys.add(qualifiedKeyOf(item));
@@ -391,7 +396,7 @@ export class ChangeRequestsService {
     return isVersionOptional && item.expectedVersion === undefined ? { ...item, expectedVersion } : item;
   }
 
-  async #publishIfReady(id: string, context: RequestContext, { isImmediate }: Start = {}): Promise<void> {
+  async #publishIfReady(id: string, context: RequestContext, { isImmediate }: PublishOptions = {}): Promise<void> {
     const { state } = this.consensus;
     const changeRequest = state.of(changeRequests).get(id);
     if (!changeRequest || changeRequest.publishAt !== null) return;
@@ -400,15 +405,22 @@ export class ChangeRequestsService {
     if (!needsApproval) await this.publisher.publishOrStart(changeRequest, context);
   }
 
-  /** The caller expects it to be published immediately, so it stays open only if a retry can still publish it. */
-  async #publishOrWithdraw(requestId: string, context: RequestContext, start: Start = {}): Promise<void> {
+  /**
+   * Publishes a new change request if it is ready. The caller expects an immediate result, so a rejection withdraws
+   * the change request, unless a retry with the same Idempotency-Key can still publish it.
+   */
+  async #publishOrWithdraw(
+    requestId: string,
+    context: RequestContext,
+    publishOptions: PublishOptions = {},
+  ): Promise<void> {
     context.warningReport?.close();
     try {
-      await this.#publishIfReady(requestId, context, start);
+      await this.#publishIfReady(requestId, context, publishOptions);
     } catch (error) {
       if (error instanceof Rejected && (context.idempotencyKey === null || !isServerFailure(error))) {
         const note = withoutAdvice(error.message, error.detail);
-        // If it was published after all, the failed withdrawal must not hide that the outcome was unknown.
+        // If the change request was published after all, the failed withdrawal must not hide the unknown outcome.
         await this.consensus
           .execute(withdrawChangeRequest, { requestId, note }, deriveContext(context, 'back'))
           .catch(ignoreRejection);

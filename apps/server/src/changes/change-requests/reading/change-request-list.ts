@@ -39,10 +39,14 @@ const closedByProjectSql = `SELECT DISTINCT newest.opened_index FROM unnest($1::
       AND event.index >= closed.content_index -- ignores projects that an edit removed
     GROUP BY event.opened_index ORDER BY event.opened_index DESC LIMIT $3
   ) AS newest ORDER BY newest.opened_index DESC LIMIT $3`;
+/** Like `closedByProjectSql`, for all projects. $1: cursor index, $2: limit, $3: state or null. */
 const closedOverallSql = `SELECT opened_index FROM closed_requests
   WHERE opened_index < $1 AND ($3::text IS NULL OR state = $3) ORDER BY opened_index DESC LIMIT $2`;
 
-/** Selects items that may be outdated. $1: each change request's `contentIndex`, $2: those that missed their time. */
+/**
+ * Selects items that may be outdated. $1 holds the `contentIndex` of each change request to check. $2 is the subset
+ * whose change requests have missed their scheduled time.
+ */
 const changedItemsSql = `SELECT item.index, item.project_id AS "projectId", item.key, item.schema_id AS "schemaId",
     item.patch, item.guards, item.expected_version AS "expectedVersion"
   FROM request_items AS item

@@ -54,12 +54,14 @@ export function patchContent({ content, patch, maxDepth, guards: guardOptions }:
   const expected = storedGuards === undefined ? undefined : (JSON.parse(storedGuards) as readonly string[]);
   const guards: string[] = [];
   const repeatedRemovals: string[] = [];
+  // `applyPatch` calls this before each step, with the document as the earlier steps left it.
   const recordAndCheckGuard = (document: JsonValue, step: PatchStep): void => {
     const position = guards.length;
     guards.push(guardOf(document, step, isScheduled));
-    // A scheduled removal accepts that its field is gone. It counts as written, so that no expiry restores the field.
-    const isFieldRemoval = expected && step.op === 'remove' && guards[position] === 'scalar';
-    if (isFieldRemoval && addIfMissing(document, step.path)) repeatedRemovals.push(step.path);
+    // A scheduled removal (only a scheduled patch has the guard 'scalar') accepts that its field is already gone. The
+    // path still counts as written, so that no expiry restores the field.
+    const isScheduledRemoval = expected && step.op === 'remove' && guards[position] === 'scalar';
+    if (isScheduledRemoval && addIfMissing(document, step.path)) repeatedRemovals.push(step.path);
     else if (expected && expected[position] !== guards[position])
       throw new PatchMismatch(position, 'has changed since the change request was opened');
   };
@@ -81,7 +83,7 @@ export function patchContent({ content, patch, maxDepth, guards: guardOptions }:
   }
 }
 
-/** Gives a removal something to remove. Returns false if the field exists, or if its object does not. */
+/** Adds the field as null, so that a `remove` step succeeds. Returns false if it exists, or its object does not. */
 function addIfMissing(document: JsonValue, path: string): boolean {
   const tokens = tokensOf(path) ?? [];
   const [parent, name = ''] = [valueAt(document, tokens.slice(0, -1)), tokens.at(-1)];

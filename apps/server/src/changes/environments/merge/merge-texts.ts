@@ -24,6 +24,10 @@ import {
 } from '@config-guardian/values';
 import { permanentContentOf, type TemporaryContent } from '../../../content/configs/permanent-content';
 
+/**
+ * How a promotion treats a multiline text that both sides changed. `whole` leaves the text unmerged. `merge` merges its
+ * lines unless they conflict. `keep-conflicts` also merges, and keeps the environment's lines where they conflict.
+ */
 export type TextMode = 'whole' | 'merge' | 'keep-conflicts';
 
 export const unmergedReasons = ['not-requested', 'conflict', 'not-mergeable', 'temporary'] as const;
@@ -99,6 +103,7 @@ function mergeIncoming(request: MergeRequest, incoming: string | null): MergedTe
   if (lineMerge?.conflicts.length === 0)
     return { content: jsonText(lineMerge.content), keptOverrides: [], removedOverrides: [] };
   // Otherwise merge field by field. A string with conflicting lines counts as one override.
+  // `permanent` is the environment's content after its temporary changes have expired.
   const permanent = temporary ? parseContent(permanentContentOf(temporary)) : currentValue;
   const {
     content,
@@ -109,15 +114,26 @@ function mergeIncoming(request: MergeRequest, incoming: string | null): MergedTe
     content: content === undefined ? null : jsonText(content),
     keptOverrides: serializeOrCollapse(kept, incoming, request),
     removedOverrides: serializeOrCollapse(removed, incoming, request),
-    ...(kept.length > 0 && promoteText(request, [ancestorValue, currentValue, incomingValue, permanent])),
+    // For a multiline text, this can replace `content` and `keptOverrides`.
+    ...(kept.length > 0 &&
+      promoteText(request, { ancestor: ancestorValue, current: currentValue, incoming: incomingValue, permanent })),
   };
 }
 
 /** Decides the promotion of a config that both sides changed. Returns no fields unless it is a multiline text. */
-function promoteText({ textMode, temporary }: MergeRequest, values: readonly MaybeJson[]): Partial<MergedTexts> {
-  const [ancestor, current, incoming, permanent] = values;
+function promoteText(
+  { textMode, temporary }: MergeRequest,
+  {
+    ancestor,
+    current,
+    incoming,
+    permanent,
+  }: Readonly<Record<'ancestor' | 'current' | 'incoming' | 'permanent', MaybeJson>>,
+): Partial<MergedTexts> {
   const areTexts = textOf(current) !== undefined && textOf(incoming) !== undefined;
-  if (!textMode || !areTexts || !values.some((value) => textOf(value)?.includes('\n'))) return {};
+  if (!textMode || !areTexts) return {};
+  const isMultiline = [ancestor, current, incoming, permanent].some((value) => textOf(value)?.includes('\n'));
+  if (!isMultiline) return {};
   // If the override is only temporary, its expiry brings the promoted text.
   if (overridesIn(ancestor, permanent).length === 0) return {};
   if (textMode === 'whole') return { unmerged: { reason: 'not-requested' } };
@@ -152,11 +168,13 @@ function serializeOrCollapse(
 /** Returns for each pointer whether all contents exist and agree there. Parses only until that is decided. */
 export function findShared(input: { contents: readonly (string | null)[]; pointers: readonly string[] }): boolean[] {
   const [first = null, ...others] = input.contents;
-  const [reference, paths] = [parseContent(first) ?? null, input.pointers.map((pointer) => tokensOf(pointer) ?? [])];
+  const reference = parseContent(first) ?? null;
+  const paths = input.pointers.map((pointer) => tokensOf(pointer) ?? []);
   let shared = paths.map(() => first !== null && !others.includes(null));
   for (const content of others) {
     if (!shared.includes(true)) break;
-    const [other, ids] = [parseContent(content) ?? null, new StructuralIds()];
+    const other = parseContent(content) ?? null;
+    const ids = new StructuralIds();
     shared = paths.map((path, n) => shared[n] === true && ids.isSame(valueAt(reference, path), valueAt(other, path)));
   }
   return shared;

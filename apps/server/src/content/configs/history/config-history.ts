@@ -29,6 +29,12 @@ const maxDiffContentBytes = 50_000;
 /** Larger texts with several lines are diffed too, from the newest version on, until they add up to this size. */
 const maxDiffTextBytesPerPage = 24 * 1024 ** 2;
 
+// In all queries of this file, $1 is the project and $2 is the key.
+
+/**
+ * Selects the contents of the versions $3 to $4 that are small enough to diff. The CASE admits a larger content if it
+ * is a string or a template with a line break, which JSON stores as a backslash (`chr(92)`) and `n`.
+ */
 const contentsSql = `SELECT version, content FROM (
     SELECT version, content, octet_length(content) AS bytes,
       sum(octet_length(content)) OVER (ORDER BY version DESC) AS total_bytes
@@ -37,10 +43,15 @@ const contentsSql = `SELECT version, content FROM (
   WHERE content IS NULL OR bytes <= ${maxDiffContentBytes} OR CASE WHEN total_bytes <= ${maxDiffTextBytesPerPage}
     THEN left(content, 14) LIKE ANY (ARRAY ['"%', '{"$template":"']) AND strpos(content, chr(92) || 'n') > 0 END`;
 
+/** Selects the versions that contain a `$template`, whether as a template or as plain data. */
 const versionsWithTextsSql = `SELECT version, base_version, has_templates, content FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND strpos(content, '{"$template":') > 0`;
 
-/** Versions that are based on a later promotion than `$4` come last, so that undoing a promotion restores the flag. */
+/**
+ * For each of the `{"$template":"..."}` texts $3, selects the `has_templates` flag of the newest version that contains
+ * the text. Versions with a later base version than $4 come last, so that undoing a promotion restores the flag.
+ * Selects nothing unless the base version has plain data ($5), or some version of the config has.
+ */
 const templateFlagsSql = String.raw`SELECT DISTINCT ON (found[1]) found[1] AS text, has_templates IS TRUE AS "isTemplate"
   FROM (${versionsWithTextsSql}) AS revision, regexp_matches(content, '\{"\$template":"(?:[^"\\]|\\.)*"\}', 'g') AS found
   WHERE found[1] = ANY($3) AND ($5 OR EXISTS (${versionsWithTextsSql} AND has_templates IS NULL))
@@ -49,6 +60,7 @@ const templateFlagsSql = String.raw`SELECT DISTINCT ON (found[1]) found[1] AS te
 const versionWithTemplatesSql =
   'SELECT FROM config_revisions WHERE project_id = $1 AND key = $2 AND has_templates LIMIT 1';
 
+/** Selects each of the secret names $3, given as JSON strings, that some version references. Ignores copies. */
 const referencesSql = String.raw`SELECT DISTINCT found[1]
   FROM config_revisions, regexp_matches(content, '\{"\$secret":("(?:[^"\\]|\\.)*")\}', 'g') AS found
   WHERE project_id = $1 AND key = $2 AND source_project_id IS NULL
@@ -89,6 +101,7 @@ export class ConfigHistory {
 
   /**
    * Loads the contents of these versions and the one before them, skipping any that are removed or too large for a list.
+   * Version 0 is added with a null content, so that version 1 has a predecessor to diff against.
    */
   async #loadContents(
     projectId: string,
@@ -137,6 +150,7 @@ export class ConfigHistory {
     const diff = await serializeDiff({ ...contents, maxBytes: this.settings.maxResponseBytes });
     const [previousSchema, schema] = [before, after].map((revision) => namedSchema(this.consensus.state, revision));
     const header = JSON.stringify({ from, to, previousSchema, schema, ...plainDataMarkOf(after, before) });
+    // Reopen the header object, and append the serialized fields of the diff.
     const parts = [`${header.slice(0, -1)},`, diff, '}'].map((part) => Buffer.from(part));
     return new StreamableFile(Buffer.concat(parts), { type: 'application/json; charset=utf-8' });
   }
@@ -198,6 +212,7 @@ export class ConfigHistory {
     return revision ?? reject('revision-not-found', `Config ${key} has no version ${version}.`);
   }
 
+  /** Runs the query once the database has the config's latest change, and the latest removal of its contents. */
   async #query<T>(
     projectId: string,
     key: string,

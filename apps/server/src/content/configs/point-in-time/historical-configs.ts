@@ -22,6 +22,12 @@ interface Row extends Omit<HistoricalConfig, 'projectId' | 'modIndex' | 'created
   readonly updatedAt: Date | string;
 }
 
+/**
+ * A key whose past config is only in the history. It has `changed`, the current config, if that config already existed
+ * at the time. A key that was deleted or recreated since has only `newestVersion`.
+ */
+type KeyToLookUp = Exclude<HistoricalKey, { config: unknown }>;
+
 /** A version of the key that is at most `scanWindow` versions before the one being searched for. */
 interface LowerBound {
   readonly key: string;
@@ -35,6 +41,7 @@ const scanWindow = 32;
  * Binary search for the last version at or before a log index, because scanning all versions of a config could take
  * seconds. Versions have no gaps and their log indexes increase. `step` starts at the largest power of two that does
  * not exceed the newest version. The search stops fewer than `scanWindow` versions before the target.
+ * $1 project, $2 keys, $3 the first step of each key, $4 log index.
  */
 const lowerBoundsSql = `
   SELECT requested.key, near.version FROM unnest($2::text[], $3::integer[]) AS requested(key, step), LATERAL (
@@ -53,6 +60,7 @@ const lowerBoundsSql = `
 /**
  * Loads each key's last revision at or before a log index. The revision that created the config is looked up only if
  * the in-memory state does not have the creator.
+ * $1 project, $2 keys, $3 their lower bounds, $4 whether each key needs its creator, $5 log index.
  */
 const revisionsAtIndexSql = `
   SELECT requested.key, revision.*, creation.* FROM unnest($2::text[], $3::integer[], $4::boolean[]) AS requested(key, lower_bound, needs_creator),
@@ -71,6 +79,7 @@ const revisionsAtIndexSql = `
   ) AS creation ON true
   WHERE revision.operation <> 'delete'`;
 
+/** $1 project, $2 keys, $3 log index. */
 const lastBaseVersionsSql = `
   SELECT requested.key, revision.* FROM unnest($2::text[]) AS requested(key), LATERAL (
     SELECT base_version AS "baseVersion" FROM config_revisions
@@ -97,10 +106,11 @@ export class HistoricalConfigs {
   ): Promise<ReadonlyMap<string, HistoricalConfig>> {
     const { state } = this.consensus;
     const configsByKey = new Map<string, HistoricalConfig>();
-    const keysToLookUp: Exclude<HistoricalKey, { config: unknown }>[] = [];
+    const keysToLookUp: KeyToLookUp[] = [];
     for (const entry of keys) {
       if (!('config' in entry)) keysToLookUp.push(entry);
       else {
+        // The config is unchanged since the point in time, so the in-memory row serves.
         const { config } = entry;
         const bytes = Buffer.byteLength(config.content);
         configsByKey.set(entry.key, { ...configSummary(config), baseVersion: baseVersionOf(state, config), bytes });
@@ -110,12 +120,8 @@ export class HistoricalConfigs {
     const currentByKey = new Map(
       keysToLookUp.flatMap((entry) => ('changed' in entry ? [[entry.key, entry.changed] as const] : [])),
     );
-    for (const { operation: _operation, createdAt, createdBy, hasTemplates, ...row } of await this.#lookUp(
-      projectId,
-      pointInTime,
-      keysToLookUp,
-      context,
-    )) {
+    const rows = await this.#lookUp(projectId, pointInTime, keysToLookUp, context);
+    for (const { operation: _operation, createdAt, createdBy, hasTemplates, ...row } of rows) {
       const current = currentByKey.get(row.key);
       const creation = current ?? { createdAt: toIsoString(createdAt ?? row.updatedAt), createdBy };
       configsByKey.set(row.key, {
@@ -147,10 +153,10 @@ export class HistoricalConfigs {
   #lookUp(
     projectId: string,
     { index }: PointInTime,
-    keys: readonly Exclude<HistoricalKey, { config: unknown }>[],
+    keys: readonly KeyToLookUp[],
     { deadline }: Pick<RequestContext, 'deadline'>,
   ): Promise<readonly Row[]> {
-    const newestVersionOf = (entry: (typeof keys)[number]): number =>
+    const newestVersionOf = (entry: KeyToLookUp): number =>
       'changed' in entry ? entry.changed.version : entry.newestVersion;
     const longHistories = keys.filter((entry) => newestVersionOf(entry) >= scanWindow);
     const steps = longHistories.map((entry) => initialStep(newestVersionOf(entry)));

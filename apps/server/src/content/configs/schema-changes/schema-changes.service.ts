@@ -103,6 +103,7 @@ export class SchemaChangesService {
     const text = this.checks.schemaText(dto.content);
     let lastRound: ValidationRound | undefined;
     let roundCount = 0;
+    // `validateAndPropose` calls this again if a config or schema changed in the meantime. Each call is one round.
     const prepare = async () => {
       const owner = this.#newOwner(schemaId, projectId, context);
       if (++roundCount > maxRoundsWithoutPause) await this.writePauses.hold(schemaId);
@@ -252,6 +253,7 @@ export class SchemaChangesService {
     return { ...round, index };
   }
 
+  /** Decides which configs the caller may learn about. The callback tells whether the schema is only relaxed. */
   #visibilityFor(
     context: RequestContext,
     change: Pick<ValidationRound, 'inspected' | 'affected'> & { content: JsonValue },
@@ -264,6 +266,7 @@ export class SchemaChangesService {
       const [currentSchema, ...dependents] = stored.map(withDraft);
       const proposedSchema = { draft: change.inspected.draft as Draft, content: change.content };
       if (currentSchema === undefined || stored.length < ids.length) return false;
+      // Comparing a dependent with itself checks that relaxing a schema which it references cannot tighten it.
       return (
         isWiderSchema(currentSchema, proposedSchema) &&
         dependents.every((dependent) => isWiderSchema(dependent, dependent))

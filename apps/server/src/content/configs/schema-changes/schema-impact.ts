@@ -56,7 +56,15 @@ const maxErrorsPerConfig = 10;
 const maxChunkConfigs = 256;
 const maxChunkCharacters = 1 << 20;
 
-/** Determines how a schema change would affect dependent schemas and configs. */
+/** As the log index `since`, this selects all configs instead of only the recently changed ones. */
+const sinceStart = 0;
+
+/**
+ * Determines how a schema change would affect dependent schemas and configs. Besides the current contents, it validates
+ * the "pending" ones: the contents that temporary changes will restore, and the candidates of rollouts.
+ * Contents are read in chunks (`#chunks`). Each chunk is divided into groups that share a schema bundle, and each group
+ * is sent to a worker in batches (`#validateBatch`).
+ */
 @Injectable()
 export class SchemaImpact {
   readonly #queue = new BoundedQueue({
@@ -104,7 +112,7 @@ export class SchemaImpact {
     deadline: Deadline,
     visibility: ImpactVisibility = fullVisibility,
   ): Promise<Impact> {
-    return this.#queue.run(() => this.#check(affected, 0, deadline, visibility), deadline);
+    return this.#queue.run(() => this.#check(affected, sinceStart, deadline, visibility), deadline);
   }
 
   /**
@@ -167,7 +175,9 @@ export class SchemaImpact {
       const { valid = false, errors = [] } = results[position] ?? {};
       if (!isPending) impact.checked += 1;
       if (valid) continue;
-      if (isPending && impact.breaks.some((other) => other.projectId === projectId && other.key === key)) continue;
+      const isAlreadyListed =
+        isPending && impact.breaks.some((other) => other.projectId === projectId && other.key === key);
+      if (isAlreadyListed) continue;
       if (!mayBeNamed(config)) impact.hidden += 1;
       else if (++impact.brokenCount <= maxBreaks)
         impact.breaks.push({
@@ -200,10 +210,11 @@ export class SchemaImpact {
    */
   *#chunks(schemaId: string, since: number): Generator<readonly CheckedConfig[]> {
     const rows = this.consensus.state.withDeleted(configs);
-    if (since > 0)
+    if (since > sinceStart)
       return yield* this.#inChunks([...rows.changedAfter(since)].filter((row) => row.schemaId === schemaId));
     let after: string | undefined;
     do {
+      // Take only the first chunk and list again, because the table can change while the chunk is validated.
       const [chunk = []] = this.#inChunks(rows.list('bySchema', [schemaId], { after }));
       const last = chunk.at(-1);
       after = last && encodeKey([last.projectId, last.key]);

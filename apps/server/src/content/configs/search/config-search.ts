@@ -134,6 +134,9 @@ export class TextMatcher implements ConfigMatcher {
  */
 const unicodeForms = (text: string): readonly string[] => [text, text.normalize('NFC'), text.normalize('NFD')];
 
+/** Matches the whitespace before a JSON value or a closing bracket. Group 1 or 2 is the character before it. */
+const prettyPrintingPattern = /([{[,:])\s+(?=["{[\d-]|true|false|null)|(["}\]\w])\s+(?=[}\]])/g;
+
 /** Matches `port: 80`, as displayed in YAML and forms. The query may start inside the name and end inside the value. */
 const yamlFieldPattern = /^([^"\n]*?[^"\s]): +(?=[^"\s][^"\n]*$)/;
 
@@ -143,9 +146,7 @@ const yamlFieldPattern = /^([^"\n]*?[^"\s]): +(?=[^"\s][^"\n]*$)/;
  */
 function jsonSpellings(text: string): readonly string[] {
   const escaped = JSON.stringify(text).slice(1, -1);
-  const compact = text.includes('"')
-    ? text.replace(/([{[,:])\s+(?=["{[\d-]|true|false|null)|(["}\]\w])\s+(?=[}\]])/g, '$1$2')
-    : text;
+  const compact = text.includes('"') ? text.replace(prettyPrintingPattern, '$1$2') : text;
   const quotedFields = yamlFieldPattern.test(text)
     ? ['$1":', '$1":"'].map((prefix) => escaped.replace(yamlFieldPattern, prefix))
     : [];

@@ -62,6 +62,7 @@ function expectationFields(keyword: string, limit: JsonValue | undefined): Pick<
     : {};
 }
 
+/** Returns one error per missing or unexpected field, or undefined if the keyword is not about such fields. */
 function explainFieldErrors(failure: Failure, schema: JsonObject, limit: JsonValue): ValidationError[] | undefined {
   const { keyword, pointer, value } = failure;
   if (!isJsonObject(value)) return undefined;
@@ -114,15 +115,24 @@ function describeAllowedFields(schema: JsonObject): string {
   return `allowed fields: ${list}${matching}`;
 }
 
+/**
+ * `limit` is the keyword's value in the linked schema, whatever its type. For `enum` and `const`, the linker has
+ * replaced each allowed value with its text. `value` is the part of the content that failed.
+ */
 type Describe = (limit: JsonValue, schema: JsonObject, value: JsonValue) => string;
 
 const descriptions: Readonly<Record<string, Describe>> = {
   type: (limit, _schema, value) =>
     `must be ${joinWithOr(isJsonArray(limit) ? stringsIn(limit) : [String(limit)])}, is ${typeName(value)}`,
-  enum: (limit, _schema, value) =>
-    `must be one of ${stringsIn(limit).slice(0, maxListedValues).map(shorten).join(', ')}${stringsIn(limit).length > maxListedValues ? ', ...' : ''}; is ${formatValue(value)}`,
+  enum: (limit, _schema, value) => {
+    const choices = stringsIn(limit);
+    const listed = choices.slice(0, maxListedValues).map(shorten).join(', ');
+    const ellipsis = choices.length > maxListedValues ? ', ...' : '';
+    return `must be one of ${listed}${ellipsis}; is ${formatValue(value)}`;
+  },
   const: (limit, _schema, value) => `must be ${shorten(String(limit))}, is ${formatValue(value)}`,
   multipleOf: (limit, _schema, value) => `must be a multiple of ${formatLimit(limit)}, is ${formatValue(value)}`,
+  // In draft-04, `exclusiveMinimum` and `exclusiveMaximum` are booleans that modify `minimum` and `maximum`.
   minimum: (limit, schema, value) =>
     `must be ${getOwnField(schema, 'exclusiveMinimum') === true ? 'more than' : 'at least'} ${formatLimit(limit)}, is ${formatValue(value)}`,
   maximum: (limit, schema, value) =>

@@ -1,3 +1,6 @@
+// Overrides keywords of the Hyperjump validator, so that it gives the same results as the Ajv engine. A Hyperjump
+// keyword has two steps: `compile` runs once per schema, and `interpret` checks a value with the result of `compile`.
+// `Browser` reads the schema, and `Instance` reads the content.
 import * as Browser from '@hyperjump/browser';
 import {
   addKeyword,
@@ -78,9 +81,11 @@ export function addCustomKeywords(): void {
   }
   addKeyword(patternProperties);
   addKeyword(additionalProperties);
+  // This must come last, because it wraps the keywords that are registered so far.
   addUndecidedKeywords(formatIds);
 }
 
+/** Defines a numeric limit. In draft-04, a boolean sibling such as `exclusiveMinimum` makes the limit exclusive. */
 function numberKeyword(name: string, keyword: keyof typeof numberKeywords): Keyword<(value: number) => boolean> {
   return {
     id: keywordId(name),
@@ -94,6 +99,7 @@ function numberKeyword(name: string, keyword: keyof typeof numberKeywords): Keyw
   };
 }
 
+/** Compiles to pairs of a pattern and the URI of its subschema. */
 const patternProperties: Keyword<[RegExp, string][], EvaluationContext> = {
   id: keywordId('patternProperties'),
   simpleApplicator: true,
@@ -118,6 +124,7 @@ const patternProperties: Keyword<[RegExp, string][], EvaluationContext> = {
   },
 };
 
+/** Compiles to the names and patterns that the sibling keywords cover, and the URI of the schema for other fields. */
 const additionalProperties: Keyword<[Set<string>, RegExp[], string], EvaluationContext> = {
   id: keywordId('additionalProperties'),
   simpleApplicator: true,

@@ -42,8 +42,9 @@ export class SchemaLinker {
   link(value: JsonValue): SchemaDocument {
     const document = this.reader.readDocument(value, null, anonymousUri);
     // References back to the inspected schema resolve to the new content, not to its stored version.
-    for (const uri of document.resources.keys())
-      if (uri === document.nodes.get('')?.resource.uri) this.documentsByUri.set(uri, document);
+    const rootUri = document.nodes.get('')?.resource.uri;
+    for (const uri of document.resources.keys()) if (uri === rootUri) this.documentsByUri.set(uri, document);
+    // Resolving a reference can read another document, which adds its own references to the list.
     for (let next = this.reader.references.pop(); next; next = this.reader.references.pop()) this.resolve(next);
     this.markDynamic();
     return document;
@@ -81,7 +82,8 @@ export class SchemaLinker {
 
   private load(uri: string, from: SchemaDocument): SchemaDocument | undefined {
     const source = this.stored.get(uri);
-    if (source !== undefined && from.name === null) this.directReferences.add(uri);
+    const isFromRoot = from.name === null;
+    if (source !== undefined && isFromRoot) this.directReferences.add(uri);
     if (this.documentsByUri.has(uri)) return this.documentsByUri.get(uri);
     if (source !== undefined) this.closure.set(uri, source);
     const text = source?.text ?? metaSchemaText(uri);

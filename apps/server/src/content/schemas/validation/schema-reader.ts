@@ -50,9 +50,12 @@ function describeUnsupportedEscape(pattern: string): string | undefined {
 
 interface ReadContext {
   readonly document: SchemaDocument;
+  /** The enclosing resource, or undefined at the top of a document. */
   readonly resource: SchemaResource | undefined;
   readonly dialect: Dialect;
+  /** The location in the document, for messages. */
   readonly pointer: string;
+  /** The location in the enclosing resource, for references. */
   readonly path: readonly string[];
   readonly baseUri: string;
 }
@@ -60,6 +63,10 @@ interface ReadContext {
 /**
  * Finds every schema, base URI, anchor and reference in a document, under the rules of its draft. It descends only into
  * keywords that hold schemas: an `$id` or `$ref` inside `enum`, `const` or an unknown keyword is data.
+ *
+ * A "resource" is a schema with its own base URI, and a "node" is any schema or subschema (see `schema-graph.ts`). The
+ * "root document", whose `name` is null, is the schema being inspected. The other documents are the stored schemas and
+ * meta-schemas that it references. Mistakes are collected in `errors`, not thrown.
  */
 export class SchemaReader {
   readonly errors: ValidationError[] = [];
@@ -88,7 +95,7 @@ export class SchemaReader {
   readHoisted(value: JsonValue, pointer: string, resource: SchemaResource): SchemaNode | undefined {
     const { document, dialect } = resource;
     if (typeof value !== 'boolean' && !isJsonObject(value)) return undefined;
-    const errors = document.name === null && !this.isTrusted ? metaSchemaErrors(dialect, value) : [];
+    const errors = this.needsChecking(document) ? metaSchemaErrors(dialect, value) : [];
     this.errors.push(...errors.map((error) => ({ ...error, pointer: pointer + error.pointer })));
     if (errors.length > 0) return undefined;
     const definitions = isJsonObject(resource.root.value)
@@ -108,6 +115,12 @@ export class SchemaReader {
     this.errors.push({ pointer: document.name === null ? pointer : '', keyword, message: message + locationSuffix });
   }
 
+  /** Only the root document is checked, because the referenced ones were checked when they were stored. */
+  private needsChecking(document: SchemaDocument): boolean {
+    return document.name === null && !this.isTrusted;
+  }
+
+  /** Returns the dialect that `$schema` selects. Returns undefined if it is unknown, or if the value violates it. */
   private dialectAt(
     value: JsonValue,
     document: SchemaDocument,
@@ -115,12 +128,8 @@ export class SchemaReader {
     fallback: Dialect,
   ): Dialect | undefined {
     const metaSchemaUri = isJsonObject(value) ? getOwnField(value, '$schema') : undefined;
-    const dialect =
-      metaSchemaUri === undefined
-        ? fallback
-        : typeof metaSchemaUri === 'string'
-          ? dialectByUri(metaSchemaUri)
-          : undefined;
+    const declaredDialect = typeof metaSchemaUri === 'string' ? dialectByUri(metaSchemaUri) : undefined;
+    const dialect = metaSchemaUri === undefined ? fallback : declaredDialect;
     if (!dialect) {
       this.report(
         document,
@@ -130,7 +139,7 @@ export class SchemaReader {
       );
       return undefined;
     }
-    if (document.name === null && !this.isTrusted && (metaSchemaUri !== undefined || pointer === '')) {
+    if (this.needsChecking(document) && (metaSchemaUri !== undefined || pointer === '')) {
       const errors = metaSchemaErrors(dialect, value);
       this.errors.push(...errors.map((error) => ({ ...error, pointer: pointer + error.pointer })));
       if (errors.length > 0) return undefined;
@@ -190,13 +199,14 @@ export class SchemaReader {
     }
   }
 
+  /** Returns the enclosing resource if it has this URI, and otherwise registers a new one. */
   private resourceOf(context: ReadContext, uri: string, dialect: Dialect): SchemaResource {
     if (context.resource?.uri === uri) return context.resource;
     const resource: SchemaResource = {
       document: context.document,
       uri,
       dialect,
-      root: undefined as unknown as SchemaNode,
+      root: undefined as unknown as SchemaNode, // `addNode` sets this to the resource's first node.
       anchors: new Map(),
       dynamicAnchors: new Set(),
       isRecursiveAnchor: false,
@@ -311,8 +321,7 @@ export class SchemaReader {
       this.report(node.resource.document, pointer, keyword, `is not a valid regular expression: ${reason}`);
       return;
     }
-    const escapeProblem =
-      node.resource.document.name === null && !this.isTrusted ? describeUnsupportedEscape(pattern) : undefined;
+    const escapeProblem = this.needsChecking(node.resource.document) ? describeUnsupportedEscape(pattern) : undefined;
     if (escapeProblem !== undefined) this.report(node.resource.document, pointer, keyword, escapeProblem);
   }
 }

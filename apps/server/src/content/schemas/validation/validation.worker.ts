@@ -1,3 +1,6 @@
+// Untrusted schemas are compiled and run in this worker, one job at a time. The pool terminates the worker if a job
+// takes too long. A job that has to compile first calls `nextPhase` afterwards, to start validation's own time limit.
+// An "unknown string" stands for a template in a content: its type is `string`, but its text could be anything.
 import { LRUCache } from 'lru-cache';
 import { Rejected, reject } from '../../../common/problems/rejected';
 import { handleJobs } from '../../../common/threads/thread-messages';
@@ -24,10 +27,6 @@ import type {
 import { hasUnknownStrings } from './unknown-strings';
 import type { ValidationResult } from './validation.types';
 
-/**
- * Untrusted schemas are compiled and run in this worker, one job at a time. The pool terminates it if a job takes too
- * long.
- */
 const validatorCache = new LRUCache<string, Validate>({ max: 500 });
 
 /**
@@ -45,6 +44,7 @@ void inspect({ kind: 'inspect', text: warmUpSchema, sources: [], isStored: false
 );
 
 async function handleRequest(request: ValidationRequest, nextPhase: () => void): Promise<ValidationReply> {
+  // Forget the exact numbers that the previous job parsed (see `exact-numbers.ts`).
   resetStandIns();
   try {
     return await handlers[request.kind](request as never, nextPhase);
@@ -141,8 +141,8 @@ function compile(linked: LinkedSchema): Promise<Validate> {
 }
 
 /**
- * Only Hyperjump treats unknown strings as such. Ajv is faster and goes first: it takes them literally, and if it
- * accepts that text, then a string is allowed there.
+ * Only Hyperjump knows that an unknown string could have any text. Ajv is faster and goes first, although it checks the
+ * marker text of an unknown string like any other. If Ajv accepts the content, a string is allowed in each such place.
  */
 async function compileForUnknownStrings(linked: LinkedSchema): Promise<Validate> {
   const validate = await compile({ ...linked, engine: 'hyperjump' });

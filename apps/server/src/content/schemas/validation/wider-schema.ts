@@ -84,6 +84,7 @@ interface SchemaPair {
   readonly next: JsonObject;
   readonly dialect: Dialect;
 }
+/** Returns whether one keyword of `next` is certain to accept every value that the schema `previous` accepts. */
 type Rule = (pair: SchemaPair) => boolean;
 
 /**
@@ -106,8 +107,10 @@ const limitRule =
     );
   };
 
-const toArray = (value: JsonValue | undefined): readonly JsonValue[] =>
-  isJsonArray(value) ? value : value === undefined ? [] : [value];
+function toArray(value: JsonValue | undefined): readonly JsonValue[] {
+  if (value === undefined) return [];
+  return isJsonArray(value) ? value : [value];
+}
 
 const choicesOf = (schema: JsonObject, keyword: string): readonly string[] | undefined => {
   const value = getOwnField(schema, keyword);
@@ -179,6 +182,7 @@ const propertiesRule: Rule = ({ previous, next, dialect }) => {
   const [before, after] = [subschemasOf(previous, 'properties'), subschemasOf(next, 'properties')];
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].every((name) => {
     const [oldSchema, newSchema] = [getOwnField(before, name), getOwnField(after, name)];
+    // A field that one side does not list could fall under a pattern instead, so the result is unknown.
     if ((oldSchema === undefined || newSchema === undefined) && Object.keys(patterns).length > 0) return false;
     return isWider(oldSchema ?? additional ?? true, newSchema ?? nextAdditional ?? true, dialect);
   });
