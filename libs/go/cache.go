@@ -1,5 +1,11 @@
 package guardian
 
+// This file reads and writes the cache file, from which the service can start while no node responds. The file holds
+// only published values, without candidates or local overrides. An unusable file is ignored with a warning, and a
+// failed write is retried.
+//
+// A scope identifies the project and the configs that an API key permits. It survives a rotation of the key.
+
 import (
 	"context"
 	"encoding/json"
@@ -21,15 +27,15 @@ type cacheHeader struct {
 	Format     int      `json:"format"`
 	APIKeyHash string   `json:"apiKey"`
 	Scope      string   `json:"project"`
-	Keys       []string `json:"keys"` // Nil for the whole project.
-	CurrentAt  int64    `json:"currentAt"`
-	Hash       string   `json:"hash"`
+	Keys       []string `json:"keys"`      // Nil for the whole project.
+	CurrentAt  int64    `json:"currentAt"` // When the values were last known to be current, in Unix milliseconds.
+	Hash       string   `json:"hash"`      // The hash of the second line.
 }
 
 type cacheFile struct {
-	job       job
+	job       job        // A request on it wakes maintainCache.
 	mu        sync.Mutex // Serializes writes.
-	isFailing bool
+	isFailing bool       // The last write failed, and was logged.
 	// expectsReplay is set if the client started without confirmed values, so the stream may repeat old changes.
 	expectsReplay bool
 }
@@ -72,28 +78,31 @@ func (c *Client) readCache() (*snapshot, error) {
 	}
 	s.Items = slices.DeleteFunc(s.Items, func(i item) bool { return keys != nil && !slices.Contains(keys, i.Key) })
 	s.scope = c.nodes.recordScope(header.Scope)
+	// The file has a calendar date, but currentAt is on the monotonic clock, so the age is carried over.
 	s.currentAt = c.clock.Now() - max(0, c.clock.Date().Sub(time.UnixMilli(header.CurrentAt)))
 	return s, nil
 }
 
+// includes reports whether the file has all of the keys. Nil stands for the whole project, on either side.
 func (h cacheHeader) includes(keys []string) bool {
 	isMissing := func(key string) bool { return !slices.Contains(h.Keys, key) }
 	return h.Keys == nil || (keys != nil && !slices.ContainsFunc(keys, isMissing))
 }
 
-// maintainCache writes changes that follow each other quickly together.
+// maintainCache writes the file a second after each request, so that a burst of changes needs only one write.
 func (c *Client) maintainCache(ctx context.Context) {
 	c.cache.job.serve(ctx, c.clock, func() time.Duration { return time.Second }, c.saveCache)
 }
 
-// saveCacheBeforeReplay runs before listeners. One of them may end the process, and the next start would then get the
-// same change again.
+// saveCacheBeforeReplay runs before listeners. A listener may end the process to apply a change. If the next start used
+// the old cache file, the stream would replay that change, and the listener would end the process again.
 func (c *Client) saveCacheBeforeReplay() {
 	if c.cache.expectsReplay {
 		_ = c.saveCache() // It logs its failures, and maintainCache retries.
 	}
 }
 
+// saveCache writes the current values. It returns nil without writing if the next start must not use them.
 func (c *Client) saveCache() error {
 	c.cache.mu.Lock()
 	defer c.cache.mu.Unlock()

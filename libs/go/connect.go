@@ -1,8 +1,10 @@
 package guardian
 
+// This file starts a client. Connect loads the first values (see first_read.go), checks the overrides and the defaults
+// against them, and starts the background goroutines. A job (see job.go) is a wake-up signal between goroutines.
+
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -58,133 +60,33 @@ func Connect(ctx context.Context, options Options) (*Client, error) {
 	return c, nil
 }
 
-// start begins the background work. A service that reads its configs only at startup must get the candidates and the
-// warnings too, so start waits briefly for them.
-func (c *Client) start(waitCtx context.Context, isConnected bool) {
+// start begins the background work. If a quorum has confirmed the first values, start also waits briefly for the
+// candidates of running rollouts, because a service that reads its configs only at startup must get those too. It waits
+// likewise for the warnings of checkDefaults.
+func (c *Client) start(waitCtx context.Context, isConfirmed bool) {
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	c.applied.job, c.stopped = newJob(), newJob()
 	c.meter.Start(c.ctx)
 	c.watchPendingRestarts(c.ctx)
 	w := newWatcher(c)
-	var pending []job
-	if isConnected {
-		pending = append(pending, w.acceptKey(c.ctx))
+	var awaited []job
+	if isConfirmed {
+		awaited = append(awaited, w.acceptKey(c.ctx))
 	}
-	if isConnected && !c.options.DisableRollouts {
-		pending = append(pending, w.hasCandidates)
+	if isConfirmed && !c.options.DisableRollouts {
+		awaited = append(awaited, w.candidatesKnown)
 	}
 	waitCtx, stopWaiting := clock.WithTimeout(waitCtx, c.clock, maxExtraWait)
 	defer stopWaiting()
 	go w.run(c.ctx)
 	go c.reportApplied(c.ctx)
 	go c.maintainCache(c.ctx)
-	for _, step := range pending {
+	for _, step := range awaited {
 		step.wait(waitCtx)
 	}
 }
 
-// firstRead tries the nodes in turn until one returns all values.
-type firstRead struct {
-	*Client
-	deadline time.Duration
-
-	confirmed  *snapshot // From a quorum.
-	local      *snapshot // The newest state of any single node.
-	partial    *snapshot // Without the configs that the node cannot decrypt.
-	fallback   *snapshot // From the fallback file.
-	isRejected bool      // Whether every node rejects the API key.
-	forbidden  error
-	errors     map[string]error // By node.
-}
-
-func (r *firstRead) run(ctx context.Context) {
-	backoff := backoff{clock: r.clock}
-	for ctx.Err() == nil {
-		rejections := r.tryEachNode(ctx)
-		if r.confirmed != nil || r.local != nil {
-			return
-		}
-		if rejections > 0 && r.reloadKey() {
-			continue
-		}
-		if rejections == len(r.nodes.urls) {
-			r.isRejected = true
-			return
-		}
-		clock.Sleep(ctx, r.clock, backoff.next())
-	}
-}
-
-// tryEachNode returns how many nodes reject the API key. One rejection may come from a node of another cluster.
-func (r *firstRead) tryEachNode(ctx context.Context) (rejections int) {
-	r.forbidden = nil
-	for remaining := len(r.nodes.urls); remaining > 0; remaining-- {
-		node := r.nodes.current()
-		// An unresponsive node must leave enough time for the other nodes, and for a local read.
-		timeout := (r.deadline - r.clock.Now()) / time.Duration(2*remaining)
-		var err error
-		if r.confirmed, err = r.nodes.read(ctx, node, readOptions{timeout: timeout}); err == nil || ctx.Err() != nil {
-			break
-		}
-		r.errors[node] = err
-		switch p := problemOf(err); {
-		case p.code == codeNotPermitted:
-			r.forbidden = err
-			return len(r.nodes.urls)
-		case p.hasNodeStatus(http.StatusUnauthorized):
-			rejections++
-		case p.code == codeSecretsKeyMissing && r.options.Keys != nil:
-			if s, err := r.nodes.read(ctx, node, readOptions{timeout: timeout, isPartial: true}); err == nil {
-				r.partial = s
-			}
-		default:
-			s, err := r.nodes.read(ctx, node, readOptions{timeout: timeout, isLocal: true})
-			if err == nil && (r.local == nil || s.Index >= r.local.Index) {
-				r.local = s
-			}
-		}
-		r.nodes.advance()
-	}
-	return rejections
-}
-
-// apply starts from the best values that there are.
-func (r *firstRead) apply() error {
-	cached := r.state.Load()
-	reason := errors.Join(slices.Collect(maps.Values(r.errors))...)
-	if reason == nil {
-		reason = fmt.Errorf("no node responded within %v", (r.deadline - r.startedAt).Round(time.Millisecond))
-	}
-	withoutDefault := r.keysWithoutDefault()
-	// A deployment with a wrong key must fail, or it would run unlisted and never get an update.
-	if r.fallback != nil && r.isRejected && cached.source != SourceCache {
-		r.warn("Not using the fallback file, because the nodes reject the API key")
-	}
-	switch {
-	case r.confirmed != nil:
-		r.replace(r.confirmed, SourceLive)
-	case r.forbidden != nil:
-		// Unlike an outage, this never ends by itself.
-		return fmt.Errorf("%w: %w", ErrInvalidOption, r.forbidden)
-	case r.local != nil && r.local.Index >= cached.index:
-		r.replace(r.local, SourceLive)
-	case cached.source == SourceCache:
-		r.warn("Started with cached values, which may be stale", "error", reason)
-	case r.fallback != nil && !r.isRejected:
-		r.replace(r.fallback, SourceCache)
-		r.warn("Started with the values in the fallback file, which may be stale", "file", r.options.FallbackFile, "error", reason)
-	case r.partial != nil:
-		r.replacePartially(r.partial, reason)
-	case len(r.defaults) == 0:
-		return fmt.Errorf("%w from a node, a cache file or defaults: %w", ErrNoValues, reason)
-	case len(withoutDefault) > 0:
-		return fmt.Errorf("%w from a node or a cache file, and no defaults for %v: %w", ErrNoValues, withoutDefault, reason)
-	default:
-		r.warn("Started with the defaults", "error", reason)
-	}
-	return nil
-}
-
+// checkOverrides fails if a local override does not fit its config. Otherwise it logs the overridden paths.
 func (c *Client) checkOverrides() error {
 	file := c.options.OverridesFile
 	var paths []string
@@ -228,6 +130,8 @@ func (c *Client) checkDefaults(ctx context.Context) {
 	}
 }
 
+// checkPermitted warns if the API key does not permit one of the configs. The result is inconclusive, and the check must
+// be repeated, if no node responded, or if the node is overloaded or has failed.
 func (c *Client) checkPermitted(ctx context.Context, keys []string) (isConclusive bool) {
 	response, err := c.nodes.send(ctx, request{node: c.nodes.current(), path: "/v1/read" + query(keys), timeout: idleTimeout})
 	if err == nil {
@@ -238,5 +142,6 @@ func (c *Client) checkPermitted(ctx context.Context, keys []string) (isConclusiv
 	if p.code == codeNotPermitted {
 		c.warn("Some configs will keep their defaults, whatever is published", "error", err)
 	}
-	return p.code != "" && p.status != http.StatusTooManyRequests && p.status < 500
+	isFromNode := p.code != ""
+	return isFromNode && p.status != http.StatusTooManyRequests && p.status < 500
 }

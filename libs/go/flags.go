@@ -1,5 +1,10 @@
 package guardian
 
+// This file evaluates feature flags. A flag's path is a config key and a JSON Pointer to a boolean or a $flag object.
+//
+// For a percentage, the flag's name and the ID are hashed into one of bucketCount buckets, and the flag is on in the
+// lowest ones. Each flag is parsed once for each change of its config, and then cached by its path.
+
 import (
 	"crypto/sha256"
 	"encoding/binary"
@@ -14,12 +19,13 @@ import (
 
 const (
 	bucketCount = 10_000
-	// A service may build paths from its callers' input, so both are limited.
+	// A service may build paths from its callers' input, so the cache and the warnings are limited.
 	maxCachedFlags  = 10_000
 	maxFlagWarnings = 1000
 )
 
 var (
+	// The groups are the config key and the JSON Pointer. A # between them is optional.
 	flagPathPattern = regexp.MustCompile(`^([^#/]+)#?((?:/(?:[^~/]|~[01])*)*)$`)
 	tokenUnescaper  = strings.NewReplacer("~1", "/", "~0", "~")
 )
@@ -63,12 +69,13 @@ func (f *flagRule) isOn(name, id string) bool {
 	return binary.BigEndian.Uint32(digest[:])%bucketCount < f.buckets
 }
 
-// cachedFlag is a flag as one state has it. Only its first evaluation from each state is noted as a read.
+// cachedFlag is a flag as it was read from one state, which is a snapshot of all values (see state.go). Only the first
+// evaluation from each state is noted as a read.
 type cachedFlag struct {
 	flagRule
-	name       string // The spelling of the path that is hashed.
+	name       string // The path without its #, so that both spellings hash alike.
 	text       string // The text of the config.
-	generation int64
+	generation int64  // The generation of the state that it was read from.
 }
 
 type flagCache struct {

@@ -39,7 +39,7 @@ type nodes struct {
 	options  Options
 	clock    clock.Clock
 	urls     []string
-	position atomic.Int64
+	position atomic.Int64 // Modulo the number of nodes, this is the index of the current one.
 	// reportNode accepted the last report. Trying it first avoids waiting for an unresponsive node every time.
 	reportNode atomic.Pointer[string]
 	key        atomic.Pointer[apiKey]
@@ -70,7 +70,7 @@ func (n *nodes) startingAt(first string) []string {
 	return slices.Concat(n.urls[i:], n.urls[:i])
 }
 
-// apiKey keeps trying a key file that does not exist yet.
+// apiKey returns the API key, and loads it on first use. If the key file does not exist yet, the next call tries again.
 func (n *nodes) apiKey() (key *apiKey, err error) {
 	if n.key.Load() == nil {
 		_, err = n.reloadKey()
@@ -87,7 +87,8 @@ func (n *nodes) reloadKey() (hasChanged bool, err error) {
 	return true, nil
 }
 
-// recordScope notes the scope that a node or the cache file reports for the current key, if any, and returns the scope.
+// recordScope stores the scope (see apiKey.scope) that a node or the cache file reports for the current key, and returns
+// the key's scope. An empty argument leaves the scope as it is.
 func (n *nodes) recordScope(scope string) string {
 	key := *n.key.Load()
 	key.scope = cmp.Or(scope, key.scope)

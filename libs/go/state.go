@@ -94,7 +94,8 @@ func (s *state) missing(key string) error {
 	return fmt.Errorf("%w: %q does not exist or is not permitted, and has no default", ErrNoConfig, key)
 }
 
-// hasChanged ignores a change beneath a candidate, and the publication of a candidate that is already in use.
+// hasChanged reports whether listeners should learn of a change of a config. It ignores a published change that a
+// candidate hides, and the publication of a candidate that is already in use.
 func hasChanged(old, next *state, key string) bool {
 	oldText, oldTrial := old.lookUp(key)
 	text, t := next.lookUp(key)
@@ -128,12 +129,13 @@ func (c *Client) update(edit func(next *state)) {
 	c.notify(old, &next, changes)
 }
 
-// replace applies a snapshot. Its index may be lower than the current one, as after a restore.
+// replace applies a snapshot. Its index may be lower than the current one, as after a restore. The configs that the
+// node cannot decrypt keep their last values, and the state then keeps its age too.
 func (c *Client) replace(s *snapshot, source Source) {
 	configs := make(map[string]config, len(s.Items))
 	c.putItems(configs, s.Items)
 	c.update(func(next *state) {
-		// The values of a fallback have no scope.
+		// Another project's values and index must not be kept. The values of a fallback have no scope, and may be kept.
 		if next.scope != s.scope && next.scope != "" {
 			next.configs, next.index = nil, 0
 		}

@@ -1,5 +1,15 @@
 package guardian
 
+// This file opens and reads one watch stream, on the watcher goroutine. The stream consists of server-sent events:
+//
+//   - change, changes: the configs of one log entry. The event's ID is the entry's log index.
+//   - resync: a snapshot of all configs, which replaces the current ones
+//   - candidates: the running rollouts (see rollouts.go)
+//   - health: the window in which the service's work is reported (see window.go)
+//   - a heartbeat has no data. Its age says how many milliseconds ago the node's state was known to be current.
+//
+// A scope identifies the project and the configs that an API key permits. Log indexes are comparable only within one.
+
 import (
 	"bufio"
 	"context"
@@ -13,6 +23,7 @@ import (
 	"time"
 )
 
+// maxNodeAge is the age of a heartbeat above which the client moves to another node.
 const maxNodeAge = 15 * time.Second
 
 var errOutdated = errors.New("the node has lost contact with the cluster")
@@ -32,9 +43,10 @@ func (w *watcher) openStream(ctx context.Context) (*stream, error) {
 		return nil, err
 	}
 	s := w.state.Load()
+	hasSameScope := s.scope == key.scope
 	// Index 0 requests a snapshot. An index means nothing in another scope, or after a partial read.
 	var index int64
-	if s.scope == key.scope && len(s.unavailable) == 0 {
+	if hasSameScope && len(s.unavailable) == 0 {
 		index = s.index
 	}
 	response, err := w.nodes.send(ctx, request{
@@ -46,9 +58,10 @@ func (w *watcher) openStream(ctx context.Context) (*stream, error) {
 	if err != nil {
 		return nil, err
 	}
-	reported, _, _ := strings.Cut(response.Header.Get("X-Config-Scope"), "-")
-	scope := w.nodes.recordScope(reported)
-	if s.scope == key.scope && s.scope != scope {
+	reportedScope, _, _ := strings.Cut(response.Header.Get("X-Config-Scope"), "-")
+	scope := w.nodes.recordScope(reportedScope)
+	// An older API key does not encode its scope, so the values carry a placeholder until a node reports the real one.
+	if hasSameScope && s.scope != scope {
 		w.update(func(next *state) { next.scope = scope })
 		w.cache.job.request()
 	}
@@ -119,6 +132,7 @@ func readEvent(reader *bufio.Reader) (e event, err error) {
 	}
 }
 
+// handle applies one event. An index of 0 means that the event has no ID.
 func (s *stream) handle(e event) error {
 	index, err := strconv.ParseInt(e.id, 10, 64)
 	if err != nil && e.id != "" {
@@ -128,7 +142,8 @@ func (s *stream) handle(e event) error {
 		if s.handleData(index, e) != nil {
 			return errMalformed
 		}
-		index = 0 // An unknown event must not advance the index, because its effect is unknown.
+		// Only handleData advances the index for an event with data, because the effect of an unknown event is unknown.
+		index = 0
 	}
 	if age, err := strconv.ParseFloat(e.age, 64); err == nil {
 		return s.handleHeartbeat(index, millis(age).duration())
@@ -153,7 +168,7 @@ func (s *stream) handleData(index int64, e event) error {
 		snapshot.Index, snapshot.scope, snapshot.currentAt = index, s.scope, s.clock.Now()
 		s.replace(snapshot, SourceLive)
 	case e.name == "candidates" && !s.options.DisableRollouts:
-		defer s.hasCandidates.request()
+		defer s.candidatesKnown.request()
 		return s.rollouts.handleEvent(e.data)
 	case e.name == "health" && !s.options.DisableRollouts:
 		if !s.sawHealth {
@@ -181,7 +196,7 @@ func (s *stream) handleHeartbeat(index int64, age time.Duration) error {
 		w.confirm(currentAt)
 	}
 	s.markCurrent(index, currentAt)
-	s.hasCandidates.request()
+	s.candidatesKnown.request()
 	if age > maxNodeAge {
 		return errOutdated
 	}

@@ -1,5 +1,11 @@
 package guardian
 
+// This file binds configs to Go types. A Value is the service's handle on a binding, which decodes the JSON text of its
+// config once for each change. Bindings are part of the immutable state, and change only inside Client.update.
+//
+// A binding yields a candidate, a new value that a rollout is trying, while the instance holds one. Otherwise it yields
+// the last published value that was valid. An empty text means a missing config.
+
 import (
 	"errors"
 	"fmt"
@@ -56,7 +62,8 @@ func (v *Value[T]) Get() T {
 	return *v.load(loadAndNote).(*T)
 }
 
-// load takes its slow path as a parameter, because the compiler then still inlines Get, which nearly halves its time.
+// load returns the current value. Only the first read from each state takes the slow path, which records the read.
+// The slow path is a parameter, because the compiler then still inlines Get, which nearly halves its time.
 func (v *valueRef) load(slowPath func(*valueRef) any) any {
 	if value := &v.client.state.Load().values[v.slot]; value.isRead.Load() {
 		return value.current
@@ -97,12 +104,13 @@ type binding struct {
 	valueType     reflect.Type
 	parse         func(text string) (any, error)
 	listeners     []*listener
-	hasOwnDecoder bool
+	hasOwnDecoder bool // Set by BindWith. Such a binding is never shared.
 
-	published, candidate parsed
-	lastGood             any // The last valid published value, to which a halt returns.
-	current              any
-	trial                *trial // Set while current is a candidate.
+	published parsed
+	candidate parsed // validateCandidates (see rollouts.go) sets this before refresh runs.
+	lastGood  any    // The last valid published value, to which a halt returns.
+	current   any    // The value that reads return.
+	trial     *trial // Set while current is a candidate.
 }
 
 type parsed struct {
@@ -131,7 +139,8 @@ func (b *binding) refresh(s *state) error {
 	if b.published.err == nil {
 		b.lastGood = b.published.value
 	}
-	if _, b.trial = s.lookUp(b.key); b.trial != nil {
+	_, b.trial = s.lookUp(b.key)
+	if b.trial != nil {
 		b.current = b.candidate.value
 		return nil
 	}
@@ -141,7 +150,8 @@ func (b *binding) refresh(s *state) error {
 	return b.published.err
 }
 
-// bind reuses an existing binding, so that repeated calls of Bind do not leak.
+// bind adds a binding to the next state, and returns its slot. It reuses an equal binding, so that repeated calls of
+// Bind do not leak.
 func (c *Client) bind(next *state, b binding) (slot int, err error) {
 	for i, other := range next.bindings {
 		if other.key == b.key && other.valueType == b.valueType && !other.hasOwnDecoder && !b.hasOwnDecoder {
@@ -150,10 +160,12 @@ func (c *Client) bind(next *state, b binding) (slot int, err error) {
 	}
 	slot = len(next.bindings)
 	next.bindings = append(next.bindings, b)
+	// The new type may reject a candidate, and refresh must then select the published value.
 	c.chooseCandidates(next)
 	if err = next.bindings[slot].refresh(next); err == nil {
 		return slot, nil
 	}
+	// There is no valid value to start with, so the binding is removed again.
 	next.bindings = next.bindings[:slot]
 	if next.config(b.key).text == "" {
 		return 0, next.missing(b.key)
@@ -167,6 +179,7 @@ func (c *Client) refreshBindings(old, next *state) (changes []change) {
 	for i := range old.bindings {
 		b := &next.bindings[i]
 		err := b.refresh(next)
+		// A listener receives the candidate, so the candidate counts as used even without a read.
 		if b.trial != nil && len(b.listeners) > 0 {
 			b.trial.markUsed()
 		}
@@ -192,6 +205,7 @@ func parse[T any](text string, decode func(text string, target any) error) (resu
 	if err := decode(text, value); err != nil {
 		return nil, decodeError{err}
 	}
+	// Validate may belong to *T, or to T itself if that is a pointer or an interface.
 	for _, receiver := range []any{value, *value} {
 		if validator, ok := receiver.(interface{ Validate() error }); ok {
 			return value, validator.Validate()

@@ -1,5 +1,17 @@
 package guardian
 
+// This file keeps the values up to date. The watcher follows one node's event stream (see stream.go). If no stream has
+// delivered an event for pollAfter, it polls instead, and tries a stream again every streamRetryInterval.
+//
+// If a request fails, the watcher tries the next node immediately, and backs off once a round has tried all nodes.
+// There are three exceptions:
+//
+//   - If the API key is rejected, it reloads the key. Without a new key, it tries again after 30 to 60 seconds.
+//   - After a 429, it waits for at least as long as the node asks.
+//   - If a round fails and a node could not decrypt a secret, it reads the other configs from that node.
+//
+// A point in time is a time.Duration on the client's monotonic clock.
+
 import (
 	"context"
 	"errors"
@@ -25,27 +37,30 @@ type watcher struct {
 	*Client
 	backoff  backoff
 	rollouts rollouts
-	// hasCandidates is requested once a stream has stated its candidates, or has failed to.
-	hasCandidates job
+	// candidatesKnown is requested once a stream has stated its candidates, or has failed to.
+	candidatesKnown job
 
-	lastStreamAt, nextStreamAt time.Duration
-	// canPoll distinguishes a proxy that blocks streams from an outage.
-	canPoll     bool
-	etag        string
-	acceptedKey string
-	hasWarned   bool // About the API key, a proxy or a secret, since a stream last worked.
+	lastStreamAt time.Duration // When a stream last delivered an event.
+	nextStreamAt time.Duration // When polling is interrupted to try a stream again.
+
+	// hasPollWorked is set by a successful poll, and cleared by an outage or a stream's event. The first successful poll
+	// may only mean that an outage has ended. If a second one is needed, a proxy probably blocks streams.
+	hasPollWorked bool
+	etag          string // From the last poll, or "" to request all values.
+	acceptedKey   string // The API key that a node last accepted.
+	hasWarned     bool   // About the API key, a proxy or a secret, since a stream last worked.
 
 	outageLoggedAt time.Duration
 
-	rejectingNodes map[string]bool
+	rejectingNodes map[string]bool // The nodes whose last failure was a 401.
 	round          round
 }
 
 // round is one attempt at each node.
 type round struct {
-	failures        int
-	keylessNode     string // A node that cannot decrypt a secret.
-	decryptionError error
+	failures              int
+	nodeWithoutSecretsKey string // A node that cannot decrypt a secret.
+	decryptionError       error
 }
 
 func newWatcher(c *Client) *watcher {
@@ -55,24 +70,24 @@ func newWatcher(c *Client) *watcher {
 		outageLoggedAt = c.clock.Now()
 	}
 	return &watcher{
-		outageLoggedAt: outageLoggedAt,
-		Client:         c,
-		backoff:        backoff{clock: c.clock},
-		rollouts:       rollouts{Client: c, stopDropTimer: func() {}},
-		hasCandidates:  newJob(),
-		lastStreamAt:   c.clock.Now(),
-		rejectingNodes: map[string]bool{},
+		outageLoggedAt:  outageLoggedAt,
+		Client:          c,
+		backoff:         backoff{clock: c.clock},
+		rollouts:        rollouts{Client: c, stopDropTimer: func() {}},
+		candidatesKnown: newJob(),
+		lastStreamAt:    c.clock.Now(),
+		rejectingNodes:  map[string]bool{},
 	}
 }
 
 func (w *watcher) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		attempt := w.watch
-		if now := w.clock.Now(); now-w.lastStreamAt >= pollAfter && now < w.nextStreamAt {
+		if w.shouldPoll() {
 			attempt = w.poll
 		}
 		delay, err := attempt(ctx)
-		w.hasCandidates.request()
+		w.candidatesKnown.request()
 		if err != nil && ctx.Err() == nil {
 			delay = w.handleFailure(ctx, err)
 		}
@@ -84,6 +99,12 @@ func (w *watcher) run(ctx context.Context) {
 	w.stopped.request()
 }
 
+func (w *watcher) shouldPoll() bool {
+	now := w.clock.Now()
+	return now-w.lastStreamAt >= pollAfter && now < w.nextStreamAt
+}
+
+// watch follows one stream to its end. It returns an error only if the stream cannot be opened.
 func (w *watcher) watch(ctx context.Context) (time.Duration, error) {
 	startedAt := w.clock.Now()
 	w.nextStreamAt = startedAt + streamRetryInterval
@@ -104,7 +125,8 @@ func (w *watcher) watch(ctx context.Context) (time.Duration, error) {
 		w.backoff.reset()
 		w.round = round{}
 	}
-	if !wasStable || errors.Is(err, errSilent) || err == errOutdated || err == errMalformed {
+	hasNodeFailed := errors.Is(err, errSilent) || err == errOutdated || err == errMalformed
+	if !wasStable || hasNodeFailed {
 		w.nodes.advance()
 		w.round.failures++
 	}
@@ -113,8 +135,8 @@ func (w *watcher) watch(ctx context.Context) (time.Duration, error) {
 
 func (w *watcher) onStreamActivity(ctx context.Context) {
 	w.lastStreamAt = w.clock.Now()
-	w.canPoll, w.hasWarned = false, false
-	w.etag, w.round.keylessNode = "", ""
+	w.hasPollWorked, w.hasWarned = false, false
+	w.etag, w.round.nodeWithoutSecretsKey = "", ""
 	clear(w.rejectingNodes)
 	w.acceptKey(ctx)
 }
@@ -126,7 +148,7 @@ func (w *watcher) poll(ctx context.Context) (time.Duration, error) {
 	}
 	w.backoff.reset()
 	w.round = round{}
-	if s.Items == nil {
+	if isNotModified := s.Items == nil; isNotModified {
 		w.markCurrent(s.Index, s.currentAt)
 		w.applied.job.request()
 	} else {
@@ -134,16 +156,17 @@ func (w *watcher) poll(ctx context.Context) (time.Duration, error) {
 		w.etag = s.etag
 	}
 	w.acceptKey(ctx)
-	if w.canPoll {
+	if w.hasPollWorked {
 		w.warnOnceUntilStream("Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead")
 	} else {
-		w.nextStreamAt = 0
+		w.nextStreamAt = 0 // The next attempt is a stream.
 	}
-	w.canPoll = true
+	w.hasPollWorked = true
 	return w.clock.Jitter(8*time.Second, 10*time.Second), nil
 }
 
-// acceptKey does the work that is due once for each API key. The returned job is requested when that is done.
+// acceptKey is called when a node has accepted the API key. Once for each key, it rewrites the cache file and checks the
+// defaults. The returned job is requested when the check is done, and is nil if the key was accepted before.
 func (w *watcher) acceptKey(ctx context.Context) job {
 	key := w.nodes.key.Load().text
 	if key == w.acceptedKey {
@@ -159,6 +182,7 @@ func (w *watcher) acceptKey(ctx context.Context) job {
 	return done
 }
 
+// handleFailure applies the policy at the top of this file, and returns the delay before the next attempt.
 func (w *watcher) handleFailure(ctx context.Context, err error) time.Duration {
 	node, p := w.nodes.current(), problemOf(err)
 	// A gateway may check API keys too, so any 401 is a reason to look for a new key.
@@ -173,12 +197,12 @@ func (w *watcher) handleFailure(ctx context.Context, err error) time.Duration {
 		return w.clock.Jitter(30*time.Second, time.Minute)
 	}
 	if p.code == codeSecretsKeyMissing {
-		w.round.keylessNode, w.round.decryptionError = node, err
+		w.round.nodeWithoutSecretsKey, w.round.decryptionError = node, err
 	}
-	if p.status == 0 || p.code == codeSecretsKeyMissing {
-		w.canPoll = false
+	if hasNoResponse := p.status == 0; hasNoResponse || p.code == codeSecretsKeyMissing {
+		w.hasPollWorked = false
 	}
-	if w.round.keylessNode == "" {
+	if w.round.nodeWithoutSecretsKey == "" {
 		w.warnAboutOutage(err)
 	}
 	if p.status == http.StatusTooManyRequests {
@@ -190,7 +214,8 @@ func (w *watcher) handleFailure(ctx context.Context, err error) time.Duration {
 	return w.endRound(ctx)
 }
 
-// isKeyRejected needs a 401 from every node, because a freshly installed one does not know any keys yet.
+// isKeyRejected records a node's failure, and returns whether the API key is unusable. That takes a 401 from every
+// node, because a freshly installed one does not know any keys yet.
 func (w *watcher) isKeyRejected(node string, p problem) bool {
 	delete(w.rejectingNodes, node)
 	if p.hasNodeStatus(http.StatusUnauthorized) {
@@ -203,11 +228,11 @@ func (w *watcher) isKeyRejected(node string, p problem) bool {
 func (w *watcher) endRound(ctx context.Context) time.Duration {
 	failed := w.round
 	w.round = round{}
-	if failed.keylessNode == "" {
+	if failed.nodeWithoutSecretsKey == "" {
 		return w.backoff.next()
 	}
 	w.etag = ""
-	if s, err := w.nodes.read(ctx, failed.keylessNode, readOptions{isPartial: true, timeout: idleTimeout}); err == nil {
+	if s, err := w.nodes.read(ctx, failed.nodeWithoutSecretsKey, readOptions{isPartial: true, timeout: idleTimeout}); err == nil {
 		w.replacePartially(s, failed.decryptionError)
 	} else if ctx.Err() == nil {
 		w.warnOnceUntilStream("The nodes cannot serve the configs until SECRETS_KEYS is corrected", "error", err)
@@ -230,7 +255,8 @@ func (c *Client) reloadKey() bool {
 	return hasChanged
 }
 
-// warnAboutOutage warns once per outage. It ends when a node confirms the values, and not when one merely opens a stream.
+// warnAboutOutage warns once per outage. An outage ends when a node confirms the values, and not when a node merely
+// opens a stream.
 func (w *watcher) warnAboutOutage(reason error) {
 	if w.Status().Age > outageAfter && w.state.Load().currentAt >= w.outageLoggedAt {
 		w.outageLoggedAt = w.clock.Now()

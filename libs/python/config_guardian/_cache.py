@@ -1,4 +1,8 @@
-"""The cache file, in the format of all SDKs: a header line, and then a response of `GET /v1/read`."""
+"""The cache file, in the format of all SDKs: a header line, and then a response of `GET /v1/read`.
+
+The service can start from the file while no node responds. An unusable file is ignored with a warning, and a failed
+write is retried. `project` identifies the configs that an API key permits, and survives a rotation of the key.
+"""
 
 import glob
 import json
@@ -74,15 +78,22 @@ class CacheFile:
         if not is_intact:
             raise ValueError("it is corrupt or was not written by this library")
         if header["apiKey"] == sha256(self._api_key.value):
+            # An older API key does not encode its project, so the file supplies the one that a node has reported.
             self._api_key.project = header.get("project", self._api_key.project)
         elif header.get("project") != self._api_key.project:
             raise ValueError("it was written with an API key for another project or other configs")
-        if header["keys"] is not None and (self._keys is None or set(self._keys) - set(header["keys"])):
+        if not self._includes_requested_keys(header["keys"]):
             raise ValueError("it does not include all requested configs")
         age = max(0, self._clock.wall_time() - header["currentAt"] / 1000)
         snapshot = parse_snapshot(body, age, self._api_key.project)
         configs = {key: config for key, config in snapshot.configs.items() if not self._keys or key in self._keys}
         return snapshot._replace(configs=configs)
+
+    def _includes_requested_keys(self, cached_keys: list[str] | None) -> bool:
+        """None stands for the whole project, on either side."""
+        if cached_keys is None:
+            return True
+        return self._keys is not None and set(self._keys) <= set(cached_keys)
 
     def _serialize(self, published: Published) -> bytes:
         items = ",".join(
@@ -120,6 +131,10 @@ class CacheFile:
             temporary.replace(self._path)
         finally:
             temporary.unlink(missing_ok=True)
+        self._remove_leftovers()
+
+    def _remove_leftovers(self) -> None:
+        """Removes the temporary files of killed processes."""
         for leftover in self._path.parent.glob(f"{glob.escape(self._path.name)}.{'[0-9a-f]' * 12}.new"):
             with suppress(OSError):
                 if leftover.stat().st_mtime < self._clock.wall_time() - ABANDONED_AFTER:

@@ -1,4 +1,9 @@
-"""Time, randomness and background work. All durations are in seconds."""
+"""Time, randomness and background work. All durations are in seconds.
+
+A `Clock` runs all timers on one thread, which exists only while a timer is waiting, so their actions must not block.
+A `Job` runs blocking work on a thread of its own. Both remember the ID of the process that created them, and stop in a
+forked child, because gevent's threads survive a fork.
+"""
 
 import os
 import random
@@ -27,6 +32,7 @@ class Clock:
     def __init__(self) -> None:
         self._pid = os.getpid()
         self._changed = threading.Condition()
+        # The due time and the action of each timer, by a unique token.
         self._timers: dict[object, tuple[float, Action]] = {}
         self._is_running = False
 
@@ -69,6 +75,7 @@ class Clock:
                 log.exception("A timer failed.")
 
     def _wait_for_timer(self) -> Action | None:
+        """Returns the next action once it is due, or None if the thread should end."""
         with self._changed:
             # Gevent's threads survive a fork.
             while self._timers and os.getpid() == self._pid:
@@ -113,9 +120,11 @@ class Job:
         self._work = work
         self._pid = os.getpid()
         self._lock = threading.RLock()
+        # When the timer will request the next run, or None without a timer.
         self._due_at: float | None = None
         self._cancel_timer: Action = lambda: None
         self._failed_starts = 0
+        # A request that arrives while the work runs makes the same thread run it once more.
         self._is_requested = False
         self._is_running = False
         self._is_stopped = False
@@ -153,7 +162,10 @@ class Job:
                 self.schedule(1)
 
     def _note_failed_start(self, error: RuntimeError) -> None:
-        """The process is at its limit of threads, or is exiting. In that case it is gone before the error is logged."""
+        """A thread cannot start if the process is at its limit of threads, or is exiting.
+
+        Only a repeated failure is logged, because an exiting process is gone by then.
+        """
         self._failed_starts += 1
         if self._failed_starts == FAILED_STARTS_BEFORE_ERROR:
             log.error("Cannot start a thread (%s), so reports have stopped. Raise the limit on threads.", error)
@@ -166,6 +178,7 @@ class Job:
                 log.exception("The background job %s failed.", self._name)
 
     def _take_request(self) -> bool:
+        """Returns whether to run the work again. If not, the thread ends, and the next request starts a new one."""
         with self._lock:
             self._is_running = self._is_requested and not self._is_stopped and os.getpid() == self._pid
             self._is_requested = False

@@ -1,4 +1,14 @@
-"""Keeps the values up to date, by streaming or polling, and decides when to try which node."""
+"""Keeps the values up to date, by streaming or polling, and decides when to try which node.
+
+The watch thread follows one node's event stream. If no stream has delivered an event for POLL_AFTER, it polls instead,
+and tries a stream again every STREAM_RETRY_INTERVAL. Durations are in seconds, and times are on the monotonic clock.
+
+If a request fails, it tries the next node immediately, and backs off once a round has tried all nodes. Exceptions:
+
+- If the API key is rejected, it reloads the key. Without a new key, it tries again after 30 to 60 seconds.
+- After a 429, it waits for at least as long as the node asks.
+- If a round fails and a node could not decrypt a secret, it reads the other configs from that node.
+"""
 
 import math
 import threading
@@ -39,8 +49,10 @@ class Connection:
         self._backoff = backoff_delays(self._clock)
         self._streamed_at = self._clock.now()
         self._next_stream_at = -math.inf
-        # While no node responds, the client cannot tell an outage from a proxy that blocks streams.
-        self._was_disconnected = True
+        # A successful poll sets this, and an outage or a stream's event clears it. The first successful poll may only
+        # mean that an outage has ended. If a second one is needed, a proxy probably blocks streams.
+        self._has_poll_worked = False
+        # The nodes that have failed in this round.
         self._round_errors: dict[Node, NodeError] = {}
         # One rejection is not conclusive, because a freshly installed node knows no keys yet.
         self._rejecting_nodes: set[Node] = set()
@@ -90,7 +102,7 @@ class Connection:
 
     def _note_stream_activity(self) -> None:
         self._streamed_at = self._clock.now()
-        self._was_disconnected = True
+        self._has_poll_worked = False
         self._has_warned = False
         self._note_success()
 
@@ -103,11 +115,12 @@ class Connection:
         self._store.load(self._reader.read(node, IDLE_TIMEOUT), self._clock.now())
         self._backoff = backoff_delays(self._clock)
         self._note_success()
-        if self._was_disconnected:
-            self._next_stream_at = -math.inf
-        else:
+        if self._has_poll_worked:
             self._warn_once("Watch streams are not getting through, probably because of a proxy. Polling instead.")
-        self._was_disconnected = False
+        else:
+            # The next attempt is a stream.
+            self._next_stream_at = -math.inf
+        self._has_poll_worked = True
         return POLL_INTERVAL * self._clock.uniform(0.8, 1)
 
     def _handle_failure(self, node: Node, error: NodeError) -> float:
@@ -123,7 +136,9 @@ class Connection:
         if error.is_not_permitted or self._rejecting_nodes == all_nodes:
             self._warn_once(f"The API key was rejected, so the values are no longer updated: {error}")
             return REJECTED_KEY_DELAY * self._clock.uniform(1, 2)
-        self._was_disconnected |= error.status is None or error.is_undecryptable
+        is_outage = error.status is None or error.is_undecryptable
+        if is_outage:
+            self._has_poll_worked = False
         if not error.is_undecryptable and not self._store.published.unavailable:
             self._warn_about_outage(str(error))
         if error.status == 429:
@@ -145,7 +160,7 @@ class Connection:
         return PARTIAL_POLL_INTERVAL * self._clock.uniform(0.8, 1)
 
     def _warn_about_outage(self, reason: str) -> None:
-        """Warns once per outage. It ends when a node confirms the values, and not when one merely opens a stream."""
+        """Warns once per outage. An outage ends when a node confirms the values, not when a stream merely opens."""
         confirmed_at, now = self._store.published.confirmed_at, self._clock.now()
         if now - confirmed_at > OUTAGE_AFTER and confirmed_at >= self._outage_logged_at:
             self._outage_logged_at = now

@@ -1,4 +1,8 @@
-"""Feature flags, which are parsed once for each change of their config."""
+"""Feature flags, which are parsed once for each change of their config.
+
+A flag's path is a config key and a JSON Pointer to a boolean or a `$flag` object. For a percentage, the flag's name and
+the user's ID are hashed into one of BUCKETS buckets, and the flag is on in the lowest ones.
+"""
 
 import json
 import re
@@ -8,10 +12,11 @@ from typing import NamedTuple
 from ._errors import log
 from ._store import Store
 
-# A service may build paths from its callers' input, so both are limited.
+# A service may build paths from its callers' input, so the cache and the warnings are limited.
 MAX_CACHED_PATHS = 10_000
 MAX_WARNINGS = 1000
 BUCKETS = 10_000
+# The groups are the config key and the JSON Pointer. A `#` between them is optional.
 PATH = re.compile(r"([^#/]+)#?((?:/(?:[^~/]|~[01])*)*)")
 
 
@@ -72,14 +77,15 @@ def value_at(value: object, pointer: str) -> object:
 
 class CachedFlag(NamedTuple):
     key: str
-    # The spelling of the path that is hashed.
+    # The path without its `#`, so that both spellings hash alike.
     name: str
+    # The JSON text of the config that the flag was parsed from, or None if the config was missing.
     text: str | None
     flag: Flag
 
 
 class Flags:
-    """It takes no lock. Threads that race parse a flag twice."""
+    """Caches the parsed flags without a lock. At worst, two threads both parse the same flag."""
 
     def __init__(self, store: Store) -> None:
         self._store = store

@@ -1,4 +1,8 @@
-"""Sends requests to the nodes, each on a new connection."""
+"""Sends requests to the nodes, each on a new connection.
+
+Once connected, a socket has no timeout of its own. A timer of the `Clock` shuts it down instead, which wakes the thread
+that is blocked on it. Closing the client ends the reads in the same way. Durations are in seconds.
+"""
 
 import json
 import os
@@ -42,7 +46,10 @@ class NodeError(Exception):
 
 
 def _interrupt(sock: socket.socket) -> None:
-    """Uses the base class, because SSLSocket would also turn off encryption while another thread may be writing."""
+    """Shuts a socket down, which wakes a thread that is blocked on it.
+
+    It uses the base class, because SSLSocket would also turn off encryption while another thread may be writing.
+    """
     bases: list[Any] = [base for base in type(sock).__mro__ if "shutdown" in vars(base)]
     with suppress(OSError):
         if bases:
@@ -69,6 +76,7 @@ class Response:
         return self.raw.getheader(name, "")
 
     def chunks(self) -> Iterator[bytes]:
+        """Yields the body. The caller runs parsers and listeners between chunks, so that time has its own limit."""
         self._restart_timer(IDLE_TIMEOUT, self._time_out)
         while chunk := self.raw.read1(CHUNK_BYTES):
             self._restart_timer(MAX_LISTENER_TIME, self._report_hang)
@@ -103,7 +111,9 @@ class Transport:
         self._clock = clock
         self._pid = os.getpid()
         self._is_stopped = False
+        # The open sockets. GET is a read or a stream, and POST is a report.
         self._methods_by_socket: dict[socket.socket, str] = {}
+        # The contents of the TLS files, and the context that was built from them.
         self._tls: tuple[list[bytes], ssl.SSLContext] | None = None
 
     @property
@@ -183,7 +193,7 @@ class Transport:
                     context.load_cert_chain(cert, cert_key, password="")
                 self._tls = (contents, context)
         except OSError:
-            # A rotation may be half done.
+            # A rotation of the files may be half done, so the previous context stays in use.
             if self._tls is None:
                 raise
         return self._tls[1]

@@ -22,6 +22,7 @@ RESUME_DELAY = 5
 # While `forked`, the session still belongs to the parent. While `suspended`, an ASGI lifespan has ended it.
 State = Literal["running", "forked", "suspended", "closed"]
 
+# The lifecycles that are not closed yet. The hooks for a fork and for the exit notify them.
 _open: set[Lifecycle] = set()
 
 
@@ -49,6 +50,7 @@ class Lifecycle:
     def ensure_running(self, counts_work: bool = False) -> None:
         """Starts a session on the first use in a new process. A child takes part in rollouts once it counts work.
 
+        `counts_work` says that the caller is about to count a request or a task, and does not only read a config.
         A fork hook would be too early: gevent has not patched threads yet, and many children never read a config.
         """
         if not self._needs_session(counts_work):
@@ -66,7 +68,10 @@ class Lifecycle:
             del self._claims[pid]
 
     def suspend(self) -> None:
-        """Ends the session of a process that will probably exit. A test client runs many ASGI lifespans, though."""
+        """Ends the session at the end of an ASGI lifespan, because the process will probably exit.
+
+        A test client runs many lifespans in one process, so a later use starts a new session.
+        """
         if self._state == "running":
             self._end_session()
             self._resume_at = self.signals.clock.now() + RESUME_DELAY
@@ -87,13 +92,14 @@ class Lifecycle:
         # While one thread starts the session, the others must not wait for locks that the parent held.
         self.signals = Signals(Clock())
         self._store.on_candidate_read = lambda: None
-        # Otherwise the node would not notice the death of the parent.
+        # While a child keeps the parent's sockets open, the node would not notice the death of the parent.
         if self._session:
             self._session.transport.close_inherited_sockets()
 
     def _enter(self, state: State) -> None:
         self._state = state
-        # Reads check only this, because asking for the PID is a system call. uWSGI forks without telling Python.
+        # Reads call `ensure_running` only if this is set, because asking for the PID is a system call. Under uWSGI it
+        # is always set, because uWSGI forks without telling Python.
         self.may_need_session = state in ("forked", "suspended") or "uwsgi" in sys.modules
 
     def _needs_session(self, counts_work: bool) -> bool:

@@ -76,7 +76,7 @@ class Session:
         fallback_configs = fallback.read(self._find_keys_without_default()) if fallback else None
         read = InitialRead(self._settings, self.transport, self._clock)
         read.run(deadline)
-        # A request that has outlasted the deadline may still set this.
+        # A request that has outlasted the deadline may still set `read.confirmed`, so it is read only once.
         confirmed = read.confirmed
         if confirmed:
             self._store.load(confirmed, self._clock.now())
@@ -89,6 +89,7 @@ class Session:
         return confirmed is not None
 
     def start(self, previous: Session | None = None) -> None:
+        """Starts the timers and the watch thread. `previous` is the session that this one replaces."""
         self._store.on_applied = self._on_applied
         self._store.on_changed = self._save_missed_changes
         if not self.takes_part:
@@ -108,6 +109,7 @@ class Session:
             self._clock.wait(self._settled, min(MAX_CANDIDATE_WAIT, deadline - self._clock.now()))
 
     def create_successor(self, is_forked: bool, takes_part: bool) -> Session:
+        """A pool is the workers of one supervisor. After a fork, this session's process is that supervisor."""
         pool = Pool(self._reporter.client_id, self._reporter.warm_up_started_at) if is_forked else self._pool
         return Session(self._settings, self._store, Clock(), pool, takes_part)
 
@@ -122,6 +124,7 @@ class Session:
             self._clock.wait(self._settled, MAX_CATCH_UP_WAIT)
 
     def close(self, says_goodbye: bool) -> None:
+        """Sends the last reports on another thread, so that the caller waits for at most CLOSE_TIMEOUT."""
         deadline = self._clock.now() + CLOSE_TIMEOUT
         if self._closing.acquire(blocking=False):
             leave = partial(self._leave, says_goodbye, deadline)
@@ -143,7 +146,7 @@ class Session:
             self._health.send(reports_deadline)
             # A stream that opened after the goodbye would be listed as a lost instance.
             self._connection.stop()
-            # Without a goodbye, the rollout sees a lost instance, which halts it as the rejection would have.
+            # If no node knows that a candidate was rejected, the instance must look lost, which halts the rollout too.
             if self.takes_part and says_goodbye and has_delivered_rejections:
                 self._applied.send_goodbye(deadline)
             self.signals.ticker.stop()
@@ -163,10 +166,11 @@ class Session:
         return [key for key in self._settings.keys or [] if key not in self._store.defaults]
 
     def _start_without_node(self, read: InitialRead, fallback_configs: dict[str, Config] | None) -> None:
+        """Starts from the first that is usable: the cache file, the fallback file, a partial read, or the defaults."""
         reasons = "; ".join(map(str, read.errors.copy().values())) or "no node responded in time"
         defaults = self._store.defaults
         without_default = self._find_keys_without_default()
-        # Unlike an outage, this never ends by itself.
+        # Unlike an outage, a missing permission never ends by itself.
         if read.is_not_permitted:
             raise ConfigError("invalid-option", reasons)
         if self._store.published.source == "cache":
@@ -214,7 +218,10 @@ class Session:
             self._defaults_check.schedule()
 
     def _check_defaults(self) -> None:
-        """A read of the whole project silently omits configs that the key does not permit. A read by name fails."""
+        """Warns about defaults for configs that the API key does not permit.
+
+        A read of the whole project silently omits such configs, but a read that names one fails.
+        """
         published = self._store.published
         readable = published.configs if published.project == self._settings.api_key.project else {}
         missing = [key for key in self._store.defaults if key not in readable]

@@ -97,18 +97,21 @@ class Store:
         self.view = View(defaults, {})
         # This lags behind the published index until the listeners have returned.
         self.applied_index = 0
+        # The configs whose current values the service could not apply.
         self.failures: dict[str, Literal["parse", "listener"]] = {}
         # The configs that the service has ever read or bound.
         self.used_keys: set[str] = set()
+        # The keys of the candidates that the service has yet to read. A rollout waits for those reads.
         self.unread_candidates: set[str] = set()
         # A closed client keeps its listeners, because its last reports depend on them.
         self.calls_listeners = True
         self.is_starting = True
         # The last read of each config that has been read only during the startup.
         self._startup_reads: dict[str, Read] = {}
+        # `Rollouts` sets these two callbacks. The second rejects a candidate, which removes it from `candidates`.
         self.on_candidate_read: Action = lambda: None
         self.on_candidate_failed: Callable[[str, str], object] = lambda key, reason: None
-        # The first is called before the listeners of an update, and the second after them.
+        # `Session` sets these two. The first is called before the listeners of an update, and the second after them.
         self.on_changed: Action = lambda: None
         self.on_applied: Action = lambda: None
         self._notifications: deque[Action] = deque()
@@ -145,7 +148,8 @@ class Store:
         """Records a read, on the reader's thread and without a lock."""
         if not self._note_use(key):
             return
-        # The key is added first. If another thread then clears the set, the next read is recorded again.
+        # The key is noted before the read is recorded. If another thread clears the set in between, as at the end of
+        # the startup, the next read is recorded again.
         view.noted_keys.add(key)
         text = view.find_text(key, slot)
         if self.is_starting:
@@ -199,7 +203,7 @@ class Store:
     def load(self, snapshot: Snapshot, now: float, source: Source = "live") -> None:
         """Replaces all configs. The index may be lower than before, as after a restore."""
         with self.updating():
-            # The values of a fallback have no project.
+            # Another project's values must not be kept. The values of a fallback have no project, and may be kept.
             old = self.published if self.published.project in (snapshot.project, None) else Published()
             retained = {key: old.configs[key] for key in snapshot.unavailable if key in old.configs}
             self.published = Published(
@@ -281,7 +285,13 @@ class Store:
                 bound[slot] = parsed or fallback
             if not self._is_candidate(slot.key, bound[slot].text):
                 slot.last_good_published = bound[slot]
+        # A parser may have added a binding meanwhile, so the current view's bindings are included.
         self.view = View(texts, {**self.view.bound, **bound})
+        self._queue_notifications(old, bound)
+
+    def _queue_notifications(self, old: View, bound: Mapping[Slot, Parsed]) -> None:
+        """Queues the listeners of the changed bindings, between the two callbacks of an update."""
+        # The lambdas look the callbacks up when they run, because a new session may have replaced them by then.
         self._notifications.append(lambda: self.on_changed())
         for slot, before in old.bound.items():
             if bound[slot].text != before.text:

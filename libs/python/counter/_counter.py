@@ -20,6 +20,8 @@ SEND_FLAGS = getattr(_socket, "MSG_NOSIGNAL", 0)
 
 
 class _SentSignals(Signals):
+    """The counts of one process. It sends the running totals to the agent every second, over a Unix socket."""
+
     def __init__(self, socket_path: str, token: str, probe_paths: list[str]) -> None:
         super().__init__(Clock())
         self.is_started = False
@@ -28,7 +30,8 @@ class _SentSignals(Signals):
         self._probe_paths = probe_paths
         # Gevent and eventlet do not patch this class, so it never switches to another greenlet.
         self._socket: _socket.socket | None = None
-        self._is_busy = False
+        # Whether the last message told the agent of an unanswered request.
+        self._has_reported_unanswered = False
 
     def start(self) -> None:
         with self.counts.lock, suppress(RuntimeError):
@@ -41,18 +44,19 @@ class _SentSignals(Signals):
     def begin_request(self, path: str, is_probe: bool, blocks_thread: bool) -> Work:
         is_probe = is_probe or path in self._probe_paths
         work = Signals.begin_request(self, path, is_probe, blocks_thread)
-        # A request may kill the process before the next regular message, so the agent learns of the first one now.
-        if not self._is_busy and not is_probe:
+        # A request may kill the process before the next regular message. The agent must know that one was open, so a
+        # message is sent now unless the last one already said so.
+        if not self._has_reported_unanswered and not is_probe:
             self.send()
         return work
 
     def send(self) -> None:
         if not self.is_started:
             return
-        # The lock keeps the messages in order. If the agent is stopped, a later message has all counts.
+        # The lock keeps the messages in order. A failed send loses nothing, because each message has all totals.
         with self.counts.lock, suppress(OSError):
             unanswered = self.count_unanswered()
-            self._is_busy = unanswered > 0
+            self._has_reported_unanswered = unanswered > 0
             message = {"totals": self._totals(), "unanswered": unanswered, "token": self._token}
             # The first line break ends a line that was only partly sent.
             self._connect().send(f"\n{json.dumps(message)}\n".encode(), SEND_FLAGS)
@@ -73,7 +77,7 @@ class _SentSignals(Signals):
         return {**counts, "latency": {"all": sample.latency[0], "totalMs": sample.latency[1] * 1000}}
 
     def _connect(self) -> _socket.socket:
-        """Never replaces a connection: the agent would take it for a new process, and count the totals again."""
+        """Connects only once. The agent would take a second connection for a new process, and count totals twice."""
         if self._socket is None:
             connection = _socket.socket(_socket.AF_UNIX, _socket.SOCK_STREAM)
             try:

@@ -2,6 +2,9 @@
 
 Every Python process of the service loads this module, so it imports almost nothing. The counter is imported only when
 a server has loaded its app. That is after the server's fork, and after gevent has patched the standard library.
+
+`_ServerFinder` intercepts the import of each module in `_patches`, and `_PatchingLoader` applies the patch once that
+module has run. If a patch fails, the service runs without a counter.
 """
 
 from __future__ import annotations
@@ -9,6 +12,7 @@ from __future__ import annotations
 import os
 import sys
 
+# This stands in for `typing.TYPE_CHECKING`, so that `typing` is not imported.
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -26,6 +30,7 @@ GUNICORN_WSGI_WORKERS = {"gunicorn.workers.sync", "gunicorn.workers.gthread", "g
 
 
 def _wrap_app(owner: Any, attribute: str, interface: Literal["wsgi", "asgi"]) -> None:
+    """Replaces the app in an attribute of `owner` with one that counts its requests."""
     try:
         from ._counter import wrap_app
 
@@ -52,7 +57,7 @@ def _call_after(server_class: type, method: str, action: Callable[[Any], None]) 
 def _wrap_after(
     class_name: str, method: str, attribute: str, interface: Literal["wsgi", "asgi"]
 ) -> Callable[[Any], None]:
-    """Returns the patch for a module in which this method stores the app in this attribute."""
+    """Returns the patch for a server whose `class_name.method` stores the app in `self.attribute`."""
     return lambda module: _call_after(
         getattr(module, class_name), method, lambda server: _wrap_app(server, attribute, interface)
     )
@@ -105,6 +110,7 @@ class _PatchingLoader:
         return getattr(self._loader, name)
 
     def exec_module(self, module: ModuleType) -> None:
+        # The module gets its real loader back, so that no trace of this wrapper remains.
         module.__loader__ = self._spec.loader = self._loader
         self._loader.exec_module(module)
         try:  # noqa: SIM105

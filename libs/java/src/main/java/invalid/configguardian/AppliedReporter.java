@@ -7,7 +7,17 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reports the applied index, failures, pending restarts and readiness, and finally says goodbye.
+ * Sends the <em>applied report</em>. It tells a node up to which log index the service has applied
+ * the published values, which values have failed, and whether the service is ready.
+ *
+ * <ul>
+ *   <li>The <em>unread keys</em> are the configs whose new values wait for a restart.
+ *   <li>The <em>baseline</em> accompanies unread keys. It is this process's recent work, with which
+ *       the nodes compare the work after the restart.
+ *   <li>The <em>goodbye</em> is the last report. Without one, the nodes list the instance as lost.
+ * </ul>
+ *
+ * <p>Any thread may request a report. A background task sends it, and retries after a failure.
  */
 final class AppliedReporter {
   private static final String PATH = "/v1/watch/applied";
@@ -37,14 +47,15 @@ final class AppliedReporter {
     task.requestAfter(session.clock.jitterMs(0, MAX_DELAY_MS));
   }
 
-  /** The nodes grant turns by readiness, so its report is not delayed. */
+  /** Reports without a delay, because the nodes grant turns to restart by readiness. */
   void reportReadiness() {
     task.requestNow();
   }
 
   /**
-   * Repeats the last report, because only the node with the stream keeps it. That node may also
-   * remember from an earlier stream that the service was unready.
+   * Runs at the start of each watch stream. It repeats the last report, because only the node with
+   * the stream keeps the report. That node may also remember from an earlier stream that the
+   * service was unready.
    */
   void onFirstHealthEvent() {
     if (session.isUnready()) {
@@ -57,13 +68,15 @@ final class AppliedReporter {
   }
 
   /**
-   * Ends the reports, and returns a future that is complete once none is on its way. One that
-   * arrived after the goodbye would list the instance again, and it would then count as lost.
+   * Ends the reports, and returns a future that is complete once no report is in flight. A report
+   * that arrived after the goodbye would list the instance again, and the instance would then count
+   * as lost.
    */
   CompletableFuture<Void> stop() {
     return task.stop();
   }
 
+  /** Requests a report if the unread keys have changed, or if their baseline is old. */
   void checkUnreadKeys() {
     List<String> keys = session.settledUnreadKeys();
     LastReport last = lastReport;
@@ -74,6 +87,7 @@ final class AppliedReporter {
     }
   }
 
+  /** Builds a report, and remembers its unread keys as reported. */
   Map<String, Object> describe() {
     Map<String, Object> report = session.identity.newReport();
     report.put("index", session.store.applied.index());

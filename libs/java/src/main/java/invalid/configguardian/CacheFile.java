@@ -26,7 +26,11 @@ import java.util.regex.Pattern;
 
 /**
  * Stores the published values in the format that all SDKs share: a line of JSON that describes the
- * file, and then the configs.
+ * file, and then the configs. The service can start from the file while no node responds. An
+ * unusable file is ignored with a warning, and a failed write is retried.
+ *
+ * <p>A <em>scope</em> identifies the project and the configs that an API key permits. The header
+ * calls it {@code project}. It survives a rotation of the key.
  */
 final class CacheFile {
   private static final long RETRY_DELAY_MS = 10_000;
@@ -34,7 +38,7 @@ final class CacheFile {
   /** Another process may still be writing a temporary file that is younger. */
   private static final long MIN_LEFTOVER_AGE_MS = 60_000;
 
-  /** Identifies the content of the file, apart from its time. */
+  /** Identifies what a write would store. The file is outdated if its edition differs. */
   private record Edition(long revision, Credentials.ApiKey key) {}
 
   private static final class UnusableException extends Exception {
@@ -111,7 +115,10 @@ final class CacheFile {
     return edition.isPresent() && !edition.equals(saved);
   }
 
-  /** The next start would mistake partial values, or those of another project, for its own. */
+  /**
+   * Returns nothing for values that must not be cached. The next start would mistake partial
+   * values, or those of another project, for its complete values.
+   */
   private Optional<Edition> editionOf(Published published) {
     boolean isComplete = published.source() == Source.LIVE && published.unavailable().isEmpty();
     return session
@@ -203,7 +210,10 @@ final class CacheFile {
     }
   }
 
-  /** The directory holds secrets. If it has other files too, they may belong in the repository. */
+  /**
+   * Keeps the directory, which holds secrets, out of git. It leaves a directory with other files
+   * alone, because those may belong in the repository.
+   */
   private void ignoreInGit(Path directory) {
     String fileName = path.getFileName().toString();
     try (var entries = Files.list(directory)) {

@@ -8,7 +8,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Starts and ends a client's work with the nodes. */
+/**
+ * Starts and ends a client's work with the nodes.
+ *
+ * <p>{@link #open} loads the first values, and starts the timers and the {@link Watcher}. If the
+ * service restarts in <em>turns</em>, which the nodes grant to a few instances at a time, a {@link
+ * Restarter} joins them once the service has started.
+ *
+ * <p>{@link #close} sends the last reports and a <em>goodbye</em>, by which the nodes tell a
+ * shutdown from a crash. {@link #abort} omits the goodbye. So does {@code close} if it cannot
+ * deliver a <em>rejection</em>, the report that a rollout's candidate has failed here.
+ */
 final class Connection {
   /** The time for which {@link #open} still waits for the stream once it has the values. */
   private static final long MAX_EXTRA_WAIT_MS = 2000;
@@ -88,8 +98,16 @@ final class Connection {
       background.execute(watcher::run);
       return;
     }
-    // A service that reads only at startup must get the candidates and the warnings too.
-    // One that restarts itself would otherwise restart again for a candidate that comes late.
+    startWatcherAndAwaitCandidates(watcher, defaultsCheck, deadlineMs);
+  }
+
+  /**
+   * A service that reads only at startup must get the candidates too, and the warnings about its
+   * defaults. A service that restarts in turns waits until the deadline, because a late candidate
+   * would make it restart again.
+   */
+  private void startWatcherAndAwaitCandidates(
+      Watcher watcher, DefaultsCheck defaultsCheck, long deadlineMs) throws InterruptedException {
     long remainingMs = deadlineMs - clock.nowMs();
     long waitMs =
         session.settings.turns.isPresent() ? remainingMs : Math.min(MAX_EXTRA_WAIT_MS, remainingMs);
@@ -143,7 +161,7 @@ final class Connection {
         requests.reportFailedStart();
         return;
       } catch (NodeException e) {
-        // Without this report, the restarts stop all the same, because the turn never ends.
+        // If all attempts fail, the other restarts stop anyway, because this turn never ends.
       }
     }
   }
@@ -170,11 +188,13 @@ final class Connection {
       sendLastReports();
       boolean owesRejection =
           reporters.rollouts().offered().stream().anyMatch(TrialReporter::owesRejection);
-      // Dropping the candidates would change the list of pending configs.
+      // The goodbye is built now, because stopping drops the candidates, which would change the
+      // configs that it lists as waiting for a restart.
       Map<String, Object> goodbye = reporters.applied().describe();
       background.stop();
       restarter.ifPresent(Restarter::returnUnusedTurn);
-      // Without a goodbye, the loss of this instance halts the rollout instead of the rejection.
+      // After an undelivered rejection, the instance must look lost, because that halts the rollout
+      // too.
       if (saysGoodbye && !owesRejection) {
         reporters.applied().sayGoodbye(goodbye);
       }
@@ -190,6 +210,7 @@ final class Connection {
     }
   }
 
+  /** Sends all reports in parallel. Only a rejection is retried, so it gets more time. */
   private void sendLastReports() throws InterruptedException {
     long startedAtMs = clock.nowMs();
     List<CompletableFuture<Void>> counts = new ArrayList<>();

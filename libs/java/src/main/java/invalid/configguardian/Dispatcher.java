@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 /**
  * Runs the service's listeners, and a framework's handler, in order on the <em>listener
  * thread</em>, so that a slow one never delays the values. Only afterwards does an update count as
- * applied, and a candidate as healthy. An update that has nobody to notify skips that thread if it
- * is idle.
+ * applied, and a candidate as healthy. An update without listeners or a handler completes on the
+ * calling thread if the listener thread is idle.
  */
 final class Dispatcher {
   private static final long MAX_LISTENER_TIME_MS = 30_000;
@@ -27,6 +27,8 @@ final class Dispatcher {
   private volatile Runnable beforeListeners = () -> {};
   private volatile Attachment attachment;
   private volatile Values delivered;
+
+  /** The queued and running tasks of the listener thread. The monitor guards this count. */
   private int unfinishedTasks;
 
   Dispatcher(Store store, Clock clock, Log log) {
@@ -72,14 +74,7 @@ final class Dispatcher {
           Set<String> failedKeys = deliverAll(values, changes);
           // After a stop the listeners are skipped, so the update must not be reported as applied.
           if (!isStopped()) {
-            delivered = values;
-            store.applied.clearFailures(
-                key -> !failedKeys.contains(key) && values.hasChangedSince(earlier, key));
-            store.applied.advance(values.published().index(), hasNewConfigs);
-            values
-                .candidates()
-                .values()
-                .forEach(candidate -> candidate.trial().markHealthy(clock.nowMs()));
+            markApplied(earlier, values, failedKeys, hasNewConfigs);
           }
         };
     if (hasCalls || attached.isPresent()) {
@@ -87,6 +82,16 @@ final class Dispatcher {
     } else {
       runAfterListeners(task);
     }
+  }
+
+  /** Records that the listeners of an update have returned, and that its candidates are healthy. */
+  private void markApplied(
+      Values earlier, Values values, Set<String> failedKeys, boolean hasNewConfigs) {
+    delivered = values;
+    store.applied.clearFailures(
+        key -> !failedKeys.contains(key) && values.hasChangedSince(earlier, key));
+    store.applied.advance(values.published().index(), hasNewConfigs);
+    values.candidates().values().forEach(candidate -> candidate.trial().markHealthy(clock.nowMs()));
   }
 
   /** Returns the latest values that the handler and all listeners have accepted or rejected. */

@@ -20,7 +20,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /**
  * An HTTP request, and the body of its response as a stream. The JDK's own timeout misses a body
- * that goes silent, and closing its blocking stream can hang, so this class does both itself.
+ * that goes silent, and closing its blocking stream can hang, so this class implements the timeouts
+ * and the stream itself.
+ *
+ * <p>The HTTP client's threads and the timer only add {@link Event}s to a queue. The thread that
+ * reads the response takes them from there, one at a time.
  */
 final class Exchange extends InputStream {
   /** Nodes send a heartbeat every ten seconds. */
@@ -50,6 +54,7 @@ final class Exchange extends InputStream {
 
   private record Failure(Throwable cause) implements Event {}
 
+  /** Each call of {@link #take} has a new {@code waitNumber}, which identifies its own timeout. */
   private record Timeout(long waitNumber) implements Event {}
 
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
@@ -57,10 +62,14 @@ final class Exchange extends InputStream {
   private final Deque<ByteBuffer> unread = new ArrayDeque<>();
   private final Limits limits;
   private final Clock clock;
-  private Future<?> pending;
+  private Future<?> responseFuture;
   private HttpResponse.ResponseInfo response;
   private long waitNumber;
-  private volatile boolean isReceived;
+
+  /** Whether the HTTP client has received the whole body. The reader may not have got that far. */
+  private volatile boolean isBodyReceived;
+
+  /** Whether the reader has taken the {@link End} event. */
   private boolean isAtEnd;
 
   private Exchange(Limits limits, Clock clock) {
@@ -68,12 +77,13 @@ final class Exchange extends InputStream {
     this.clock = clock;
   }
 
+  /** Sends the request, and returns once the response headers have arrived. */
   static Exchange start(HttpClient client, HttpRequest request, Limits limits, Clock clock)
       throws IOException {
     Exchange exchange = new Exchange(limits, clock);
     // Responses arrive as events, because the future needs the common pool, which may be busy.
     CompletableFuture<?> result = client.sendAsync(request, exchange::receiveHead);
-    exchange.pending = result;
+    exchange.responseFuture = result;
     var _ = result.whenComplete((response, failure) -> exchange.receiveResult(failure));
     try {
       exchange.awaitEvent(limits.headersTimeoutMs());
@@ -121,8 +131,8 @@ final class Exchange extends InputStream {
   /** Closes the connection, unless the response is complete and another request may be using it. */
   @Override
   public void close() {
-    if (!isReceived) {
-      pending.cancel(true);
+    if (!isBodyReceived) {
+      responseFuture.cancel(true);
     }
   }
 
@@ -189,7 +199,7 @@ final class Exchange extends InputStream {
 
     @Override
     public void onComplete() {
-      isReceived = true;
+      isBodyReceived = true;
       events.add(new End());
     }
   }

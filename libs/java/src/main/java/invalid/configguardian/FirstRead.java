@@ -7,7 +7,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tries the nodes in turn until one returns all values, and starts from the best that there are.
+ * Loads the values that a client starts with. It tries the nodes in turn until one returns all
+ * values or the deadline passes. The sources are, from best to worst:
+ *
+ * <ol>
+ *   <li>a <em>confirmed</em> read, for which a quorum of nodes vouches
+ *   <li>a <em>local</em> read, which is one node's own state, unless the cache file is newer
+ *   <li>the cache file, which is already in the store
+ *   <li>the fallback file, unless the nodes reject the API key
+ *   <li>a <em>partial</em> read, which lacks the configs that the node cannot decrypt
+ *   <li>the defaults
+ * </ol>
+ *
+ * <p>The start fails instead if a config is <em>forbidden</em>: the API key is valid, but does not
+ * permit it.
  */
 final class FirstRead {
   private final Session session;
@@ -61,7 +74,10 @@ final class FirstRead {
     return confirmed.isPresent();
   }
 
-  /** Returns how many nodes reject the API key. One rejection may come from another cluster. */
+  /**
+   * Returns how many nodes reject the API key. One rejection may come from another cluster. A
+   * forbidden config counts as a rejection by all nodes.
+   */
   private int tryEachNode() {
     forbidden = Optional.empty();
     int rejections = 0;
@@ -78,7 +94,8 @@ final class FirstRead {
       } catch (NodeException e) {
         // The last attempts have little time, and their timeouts must not hide a better
         // explanation.
-        if (e.status != 0 || !errorByNode.containsKey(node)) {
+        boolean hasResponse = e.status != 0;
+        if (hasResponse || !errorByNode.containsKey(node)) {
           errorByNode.put(node, e.getMessage());
         }
         if (e.isConfigForbidden()) {
@@ -120,7 +137,7 @@ final class FirstRead {
     if (confirmed.isPresent()) {
       store.replace(confirmed.get(), Source.LIVE);
     } else if (forbidden.isPresent()) {
-      // Unlike an outage, this never ends by itself.
+      // Unlike an outage, a missing permission never ends by itself.
       throw GuardianException.invalidOption(forbidden.get().getMessage());
     } else if (local.isPresent() && local.get().index() >= cached.index()) {
       store.replace(local.get(), Source.LIVE);

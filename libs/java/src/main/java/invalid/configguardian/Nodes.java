@@ -43,7 +43,10 @@ final class Nodes {
   private final Clock clock;
   private final AtomicInteger position = new AtomicInteger();
 
-  /** The node that accepted the last report goes first, so an unresponsive one delays only one. */
+  /**
+   * The node that accepted the last report. Trying it first avoids waiting for an unresponsive node
+   * every time.
+   */
   private volatile Optional<String> reportNode = Optional.empty();
 
   Nodes(Settings settings, Credentials credentials, Transport transport, Clock clock) {
@@ -51,7 +54,7 @@ final class Nodes {
     this.credentials = credentials;
     this.transport = transport;
     this.clock = clock;
-    // A random order spreads the clients across the cluster.
+    // Each node is inserted at a random position, which spreads the clients across the cluster.
     for (String url : settings.urls) {
       urls.add(urls.size() - (int) clock.jitterMs(0, urls.size()), url);
     }

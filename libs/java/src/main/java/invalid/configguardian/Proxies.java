@@ -13,7 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the forward proxy for a node, as curl does. */
+/**
+ * Finds the forward proxy for a node. The option {@code proxy} applies to all nodes. Without it,
+ * the variables {@code http_proxy} and {@code https_proxy} apply, as in curl, except to loopback
+ * addresses and the entries of {@code no_proxy}.
+ */
 final class Proxies {
   private static final String EXPECTED = "an http:// URL, such as http://proxy.example.com:3128";
   private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.0/8", "::1");
@@ -36,8 +40,11 @@ final class Proxies {
   }
 
   Optional<URI> find(URI node) {
-    if (option.isPresent() || isExcepted(node)) {
+    if (option.isPresent()) {
       return option;
+    }
+    if (isExcepted(node)) {
+      return Optional.empty();
     }
     String name = node.getScheme() + "_proxy";
     Optional<String> address = variable(name);
@@ -109,6 +116,7 @@ final class Proxies {
     }
     int hostBits =
         range.group(2) == null ? 0 : 8 * address.length - Integer.parseInt(range.group(2));
+    // The address is in the range if it differs from the network only in the lowest bits.
     return new BigInteger(1, address).xor(new BigInteger(1, network)).bitLength() <= hostBits;
   }
 

@@ -9,9 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Ends the process when a change needs a restart and the nodes have granted a turn. Its supervisor
- * then starts it again. One background thread runs the loop, from the time that the service has
- * started. A service that is still warming up also asks, because a fix may be what it needs.
+ * Ends the process when a change needs a restart and the nodes have granted a turn. The process's
+ * supervisor then starts it again. One background thread runs the loop, from the time that the
+ * service has started. A service that is still warming up also asks, because it may need the change
+ * to become ready.
+ *
+ * <ul>
+ *   <li>A <em>turn</em> is the permission to restart, which limits how many instances are down.
+ *   <li>An <em>ask</em> is a request for a turn. The node holds it open for a while if none is
+ *       free.
+ *   <li>The <em>drain</em> is the time before the exit in which the service refuses traffic.
+ *   <li>A <em>skip</em> returns a turn, or withdraws an ask, that is no longer needed.
+ * </ul>
  *
  * <p>The next process may have no cache to start from, so in any doubt this one keeps running:
  *
@@ -42,11 +51,18 @@ final class Restarter {
   /** The candidates that the process has started with, until they are published. */
   private final Map<String, Values.Candidate> unpublishedCandidates;
 
-  /** It advances without a restart when a rollout publishes this process's candidate. */
+  /**
+   * The log index up to which this process runs with all changes. It advances whenever no config
+   * waits for a restart, as when a rollout publishes this process's candidate.
+   */
   private long runningIndex;
 
   private boolean hasReportedHealthy;
+
+  /** Whether an ask has failed or was canceled since the last skip. A node may still grant it. */
   private boolean hasUnansweredAsk;
+
+  /** When to skip once more, in case a node has granted an unanswered ask after the first skip. */
   private long repeatSkipAtMs = NEVER;
 
   /** The nodes may have granted a turn that this process has neither used nor returned. */
@@ -82,7 +98,10 @@ final class Restarter {
     }
   }
 
-  /** A process that something else shuts down may not come back, so others must not wait for it. */
+  /**
+   * Runs when the client closes. A process that is shut down for another reason may not come back,
+   * so the other instances must not wait for its turn to end.
+   */
   void returnUnusedTurn() {
     try {
       if (mayHoldTurn) {
@@ -112,11 +131,16 @@ final class Restarter {
       return false;
     }
     Response response = ask(restart.get(), ASK_TIMEOUT_MS);
-    return response != Response.WAIT
-        && isStillNeeded(restart.get())
-        && useTurn(restart.get(), response);
+    if (response == Response.WAIT || !isStillNeeded(restart.get())) {
+      return false;
+    }
+    return useTurn(restart.get(), response);
   }
 
+  /**
+   * Returns the restart that is needed now, unless a published value has failed. It also updates
+   * {@link #unpublishedCandidates} and {@link #runningIndex}.
+   */
   private Optional<Restart> findRestart() {
     Values values = store.dispatcher.delivered();
     unpublishedCandidates
@@ -143,8 +167,9 @@ final class Restarter {
   }
 
   /**
-   * An undo releases a turn, and the grant can overtake it on the way here. Reading the configs as
-   * the next process would also shows that it can load them.
+   * Checks a granted restart against a fresh read. Undoing a change frees a turn, and that grant
+   * can arrive before the stream delivers the undo. The read also shows that the next process can
+   * load its configs.
    */
   private boolean isStillNeeded(Restart restart) throws NodeException {
     Listing latest = requests.readConfigs();
@@ -176,6 +201,7 @@ final class Restarter {
     }
   }
 
+  /** Drains, confirms the turn, and exits. Returns false if the process keeps running instead. */
   private boolean useTurn(Restart restart, Response response)
       throws NodeException, InterruptedException {
     boolean isExiting = false;

@@ -20,6 +20,10 @@ import java.util.function.UnaryOperator;
  * Offer}s, and then <em>commits</em>: it parses the bound configs, rejects invalid candidates,
  * replaces the {@link State}, and hands the change to the listeners.
  *
+ * <p>A <em>candidate</em> is a new value that a rollout tries on some instances. While its offer is
+ * <em>held</em>, reads return it instead of the published value. A <em>handler</em> is a framework
+ * that applies all configs itself (see {@link Attachment}).
+ *
  * <p>Updates come mostly from the watcher thread, and take a lock. Reads never do.
  */
 final class Store {
@@ -66,9 +70,14 @@ final class Store {
   /** The last published texts that a handler has accepted. It is empty without a handler. */
   private volatile Optional<Map<String, String>> acceptedTexts = Optional.empty();
 
+  /** Guards the changes of the fields below. */
   private final ReentrantLock updateLock = new ReentrantLock();
+
   private final List<Binding<?>> bindings = new CopyOnWriteArrayList<>();
+
+  /** The published configs as updates have edited them. Readers see them after the commit. */
   private Published nextPublished = Published.NONE;
+
   private List<Offer> offers = List.of();
 
   Store(Map<String, String> defaultTexts, Overrides overrides, Clock clock, Log log) {
@@ -138,6 +147,7 @@ final class Store {
     lock();
     try {
       Binding<T> binding = new Binding<>(key, parser, this, bindings.size());
+      // If the new parser rejects a candidate, the commit withdraws it before the binding starts.
       rejectInvalidCandidates(binding);
       commit();
       start(binding);
@@ -231,7 +241,10 @@ final class Store {
     unlessStuck(this::commit);
   }
 
-  /** A parser that hangs holds the lock, and must not block the shutdown too. */
+  /**
+   * Runs an action under the lock, or skips it if the lock is not free soon. A parser that hangs
+   * holds the lock, and must not block the shutdown too.
+   */
   private void unlessStuck(Runnable action) {
     try {
       if (!updateLock.isHeldByCurrentThread()

@@ -18,7 +18,11 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
-/** Sends HTTP requests through a node's proxy, with the current TLS files. */
+/**
+ * Sends HTTP requests through a node's proxy, with the current TLS files. An {@link HttpClient}
+ * cannot change its settings, so there is one for each {@link Route}. The files are read for each
+ * request, and rotated ones make a new route.
+ */
 final class Transport {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -32,6 +36,7 @@ final class Transport {
       return usesDefaultContext ? SSLContext.getDefault() : tls.get().toContext();
     }
 
+    /** Whether the other route differs at most in its TLS settings, and so is outdated. */
     boolean replaces(Route other) {
       return tls.isPresent() && other.tls.isPresent() && proxy.equals(other.proxy);
     }
@@ -47,9 +52,11 @@ final class Transport {
   private boolean isClosed;
 
   /**
-   * The JVM creates its default TLS context only once, so using it would freeze a trust store that
-   * the service sets later. It is therefore used only for its client certificate, or after a failed
-   * handshake, because the service may have replaced it.
+   * Whether HTTPS without TLS files uses {@link SSLContext#getDefault} instead of a new context.
+   * The JVM creates the default context only once, so using it early would disable a trust store
+   * that the service sets later. It is therefore used in only two cases: the JVM is configured with
+   * a client certificate, or a handshake has failed, and the service may have installed its own
+   * default.
    */
   private volatile boolean usesDefaultContext =
       System.getProperty("javax.net.ssl.keyStore") != null;
@@ -110,8 +117,8 @@ final class Transport {
     try {
       Optional<Tls> tls =
           node.startsWith("https:") ? Optional.of(pemFiles.read()) : Optional.empty();
-      return clientFor(
-          new Route(tls, usesDefaultContext && tls.filter(Tls::isEmpty).isPresent(), proxy));
+      boolean isHttpsWithoutFiles = tls.filter(Tls::isEmpty).isPresent();
+      return clientFor(new Route(tls, usesDefaultContext && isHttpsWithoutFiles, proxy));
     } catch (GeneralSecurityException | IOException e) {
       String problem = e instanceof IOException ? e.toString() : e.getMessage();
       throw new IOException("Cannot load the TLS files: " + problem, e);

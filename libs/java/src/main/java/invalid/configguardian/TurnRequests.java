@@ -11,7 +11,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Asks the nodes for a turn to restart, and reports the results of restarts. */
+/**
+ * Sends the requests of the {@link Restarter}. A <em>turn</em> is the nodes' permission for this
+ * instance to restart. It ends with a result: the new process is healthy, its start has failed, or
+ * the restart was skipped.
+ *
+ * <p>Each method makes one attempt at one node, and leaves retries to its caller.
+ */
 final class TurnRequests {
   private static final long RESULT_TIMEOUT_MS = 3000;
 
@@ -28,6 +34,7 @@ final class TurnRequests {
    * @param keys the configs that wait for it
    * @param values the values that the next process would start with
    * @param runningIndex the log index up to which this process has all changes
+   * @param dropsCandidate whether this process runs with a rollout's candidate that was withdrawn
    */
   record Restart(List<String> keys, Values values, long runningIndex, boolean dropsCandidate) {
     boolean hasSameEffectAs(Restart other) {
@@ -39,7 +46,10 @@ final class TurnRequests {
 
   private final Session session;
   private final TurnSettings settings;
-  private final String command;
+
+  /** Equal for all instances that run the same program. The API calls it {@code command}. */
+  private final String programHash;
+
   private final Values startedWith;
 
   /** Each failure moves the next request to another node. */
@@ -48,11 +58,14 @@ final class TurnRequests {
   TurnRequests(Session session, TurnSettings settings, String program, Values startedWith) {
     this.session = session;
     this.settings = settings;
-    this.command = Sha256.hex(program);
+    this.programHash = Sha256.hex(program);
     this.startedWith = startedWith;
   }
 
-  /** Returns an empty result if the readiness changes first, which outdates the request. */
+  /**
+   * Asks for a turn, and waits for the response. The request states whether the service is ready,
+   * so it is canceled if the readiness changes first. The result is then empty.
+   */
   Optional<Response> ask(Restart restart, long timeoutMs)
       throws NodeException, InterruptedException {
     CompletableFuture<Void> readinessChanged = session.readiness.nextChange();
@@ -83,8 +96,7 @@ final class TurnRequests {
       request.put("dropsCandidate", true);
     }
     Json.Obj response =
-        onNextNode(
-            node -> session.nodes.postForObject(node, "/v1/watch/turns", request, timeoutMs));
+        onOneNode(node -> session.nodes.postForObject(node, "/v1/watch/turns", request, timeoutMs));
     if (!response.get("status").equals(Json.from("granted"))) {
       return Response.WAIT;
     }
@@ -93,7 +105,7 @@ final class TurnRequests {
   }
 
   Listing readConfigs() throws NodeException {
-    return onNextNode(
+    return onOneNode(
         node -> session.nodes.read(node, Nodes.ReadMode.CONFIRMED, Exchange.Limits.IDLE));
   }
 
@@ -113,7 +125,7 @@ final class TurnRequests {
     Map<String, Object> report = describe(startedWith);
     report.putAll(result);
     report.put("serviceUptimeMs", session.uptimeMs());
-    onNextNode(node -> {
+    onOneNode(node -> {
       session.nodes.post(node, "/v1/watch/turns/results", report, RESULT_TIMEOUT_MS);
       return node;
     });
@@ -123,7 +135,8 @@ final class TurnRequests {
     T sendTo(String node) throws NodeException;
   }
 
-  private <T> T onNextNode(Request<T> request) throws NodeException {
+  /** Sends a request to one node. After a failure, the next call uses the following node. */
+  private <T> T onOneNode(Request<T> request) throws NodeException {
     List<String> urls = session.nodes.startingAt(session.nodes.current());
     try {
       return request.sendTo(urls.get(failureCount.get() % urls.size()));
@@ -138,7 +151,7 @@ final class TurnRequests {
 
   private Map<String, Object> describe(Values values) {
     Map<String, Object> report = session.identity.newReport();
-    report.put("command", command);
+    report.put("command", programHash);
     report.put("index", values.published().index());
     List<Map<String, Object>> candidates =
         new TreeMap<>(values.candidates())

@@ -13,7 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Applies the events of one response to {@code GET /v1/watch}. */
+/**
+ * Applies the events of one response to {@code GET /v1/watch}, on the watcher thread.
+ *
+ * <ul>
+ *   <li>{@code change} and {@code changes} have the configs of one log entry, whose index is the
+ *       event's ID. {@code resync} has a snapshot of all configs.
+ *   <li>{@code candidates} lists the running {@link Rollouts}, and {@code health} is for the {@link
+ *       WindowReporter}.
+ *   <li>A <em>heartbeat</em> has no data. Its age says how long ago the node's state was known to
+ *       be current.
+ * </ul>
+ *
+ * <p>A <em>scope</em> identifies the project and the configs that an API key permits.
+ */
 final class WatchStream {
   private static final long MAX_NODE_AGE_MS = 15_000;
 
@@ -76,6 +89,7 @@ final class WatchStream {
             .map(header -> header.split("-", 2)[0])
             .orElse(expectedScope);
     session.credentials.recordScope(scope);
+    // An older API key does not encode its scope, so the values had a placeholder until now.
     if (hasSameScope && !scope.equals(expectedScope)) {
       store.updatePublished(current -> current.withScope(scope));
     }

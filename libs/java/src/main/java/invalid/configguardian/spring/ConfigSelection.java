@@ -14,7 +14,14 @@ import org.springframework.util.StringUtils;
 
 /**
  * Selects the configs that a node would return for {@code /spring/NAMES/PROFILES}. It includes the
- * missing ones, because they may be created later.
+ * missing ones, because they may be created later. The keys follow Spring's file names:
+ *
+ * <ul>
+ *   <li>A <em>base key</em> is {@code application} or one of the names, such as {@code orders}.
+ *   <li>A <em>file</em> is a base key, or a base key with a profile, such as {@code orders-eu}.
+ *   <li>A <em>document</em> is the part of a file that applies only to one profile, such as {@code
+ *       orders.on.eu}.
+ * </ul>
  */
 final class ConfigSelection {
   static final String EXPAND_DEFAULT_PROFILE = "config-guardian.expand-default-profile";
@@ -33,6 +40,7 @@ final class ConfigSelection {
   private final List<Map<String, Object>> baseProperties;
 
   ConfigSelection(List<String> names, PropertyValues values) {
+    // Spring Cloud Config writes a slash in a name as "(_)". A config key writes it as "__".
     names.forEach(name -> baseKeys.add(name.replace("(_)", "/").replace("/", "__")));
     baseProperties = highestFirst(baseKeys).stream().map(values::propertiesOf).toList();
   }
@@ -61,6 +69,7 @@ final class ConfigSelection {
     return highestFirst(keys).stream().map(key -> new Source(key, conditions.get(key))).toList();
   }
 
+  /** Takes keys in rising precedence. A repeated key keeps its lowest position. */
   private static List<String> highestFirst(List<String> keys) {
     List<String> distinct = new ArrayList<>(new LinkedHashSet<>(keys));
     Collections.reverse(distinct);
@@ -93,7 +102,10 @@ final class ConfigSelection {
         .ifPresent(members -> members.forEach(member -> activate(member, active)));
   }
 
-  /** Returns the list from each config that has it, as comma-separated text or with indexes. */
+  /**
+   * Returns the items of a list property, once for each base config that sets it. A config may
+   * write the list as comma-separated text, or as {@code name[0]}, {@code name[1]} and so on.
+   */
   private Stream<List<String>> listsOf(String name) {
     return baseProperties.stream()
         .map(properties -> itemsOf(name, properties))

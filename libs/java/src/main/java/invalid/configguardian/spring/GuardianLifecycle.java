@@ -18,7 +18,18 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
-/** Ties a connection to its application context, from before the first bean until the goodbye. */
+/**
+ * Ties the client to its application context:
+ *
+ * <ol>
+ *   <li>Before the first bean, {@link #install} begins to record which beans read which properties.
+ *   <li>Once the application has started, changes are applied to those beans.
+ *   <li>Once it accepts traffic, the client may restart it.
+ *   <li>When the context closes, the client sends its <em>goodbye</em>, which tells the nodes that
+ *       the shutdown is orderly. An application that never became ready sends none, and counts as
+ *       crashed.
+ * </ol>
+ */
 final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, SmartLifecycle {
   static final String BEAN_NAME = "configGuardianLifecycle";
 
@@ -41,7 +52,7 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
     refreshScoped = new RefreshScopedBeans(context, configs.reads());
   }
 
-  /** This is no auto-configuration, so that it also works in Spring Boot's test slices. */
+  /** Registers the starter's beans directly, because test slices skip auto-configurations. */
   void install() {
     ConfigurableListableBeanFactory beanFactory = context.getBeanFactory();
     beanFactory.registerSingleton("configGuardian", configs.guardian());

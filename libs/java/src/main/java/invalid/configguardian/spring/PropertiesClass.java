@@ -22,8 +22,18 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.validation.Validator;
 
-/** A class with {@code @ConfigurationProperties}, and what the starter can safely do with it. */
+/**
+ * A class with {@code @ConfigurationProperties}, and what the starter can safely do with it. Each
+ * level requires the one before:
+ *
+ * <ol>
+ *   <li>{@link #canCopy}: bind a new instance, the <em>copy</em>, to validate a change.
+ *   <li>{@link #canReplace}: use that copy instead of the <em>original</em> that Spring created.
+ *   <li>{@link #canProxy}: inject a subclass that forwards each call to the latest instance.
+ * </ol>
+ */
 record PropertiesClass(Class<?> type, String prefix, boolean isConstructorBound) {
+  /** Implementing these interfaces does not make the container call a bean or register it. */
   private static final Set<Class<?>> PASSIVE_INTERFACES =
       Set.of(Serializable.class, Validator.class);
 
@@ -73,7 +83,10 @@ record PropertiesClass(Class<?> type, String prefix, boolean isConstructorBound)
             .allMatch(it -> PASSIVE_INTERFACES.contains(it) || !isFrameworkType(it));
   }
 
-  /** Whether a subclass can forward every access. Its own fields stay old, and do not serialize. */
+  /**
+   * Whether a subclass can forward every access. The proxy's own fields are never updated, so no
+   * code may read them directly, and serialization must not either.
+   */
   boolean canProxy() {
     return canReplace()
         && !isConstructorBound

@@ -34,6 +34,8 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
     final String beanName;
     final BooleanSupplier isInProgress;
     final PropertyNames reader;
+
+    /** The reads to ignore, once each. See {@link PropertyReads#expect}. */
     final List<String> expectedReads = new ArrayList<>();
 
     Creation(String beanName, BooleanSupplier isInProgress, PropertyNames reader) {
@@ -44,7 +46,10 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
   }
 
   private final PropertyNames kept = new PropertyNames();
+
+  /** A stack for each thread, because creating one bean can create others. Null if it is empty. */
   private final ThreadLocal<Deque<Creation>> creations = new ThreadLocal<>();
+
   private final AtomicInteger creationCount = new AtomicInteger();
   private final ThreadLocal<List<String>> captured = new ThreadLocal<>();
   private volatile PropertyNames recent = new PropertyNames();
@@ -107,9 +112,14 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
       if (!creation.expectedReads.remove(name)) {
         creation.reader.add(name);
       }
-    } else if (scoped == null && !(kept.has(name) && recent.has(name))) {
+    } else if (scoped == null && !isAlreadyKept(name)) {
       onUnattributedRead(name, exists);
     }
+  }
+
+  /** Whether recording the read would change nothing. This saves a slow walk of the stack. */
+  private boolean isAlreadyKept(String name) {
+    return kept.has(name) && recent.has(name);
   }
 
   private void onUnattributedRead(String name, boolean exists) {
@@ -117,7 +127,8 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
       kept.add(name);
       recent.add(name);
     } else if (Callers.isSpringCloudRebinder()) {
-      // The bean that it rebinds already needs a restart, but an undo no longer restores it.
+      // Spring Cloud rebinds a bean that already needs a restart. The bean now has the changed
+      // value, so undoing the change must not end its wait for the restart.
       recent.add(name);
     }
   }

@@ -19,6 +19,9 @@ import org.springframework.util.ReflectionUtils;
  * The beans with Spring Cloud's {@code @RefreshScope}. They may hold each other's values, so they
  * count as one: all are created again when a property changes that one of them has read, and all
  * their properties need a restart once startup code has called one of them.
+ *
+ * <p>Other beans hold a <em>scoped proxy</em>, which forwards each call to the current instance,
+ * the <em>target</em>. {@link PropertyBinding} describes the steps of a change.
  */
 final class RefreshScopedBeans
     implements PropertyBinding, ApplicationListener<ContextRefreshedEvent>, Ordered {
@@ -27,9 +30,14 @@ final class RefreshScopedBeans
   private final ConfigurableApplicationContext context;
   private final ConfigurableListableBeanFactory beanFactory;
   private final PropertyReads reads;
+
+  /** The properties that any of these beans has read. */
   private final PropertyNames names = new PropertyNames();
+
+  /** The properties whose values a caller of these beans may keep. */
   private final Predicate<String> copiedNames = names::covers;
-  private volatile List<String> targetNames = List.of();
+
+  private volatile List<String> targetBeanNames = List.of();
   private volatile boolean hasCreatedAny;
 
   RefreshScopedBeans(ConfigurableApplicationContext context, PropertyReads reads) {
@@ -39,13 +47,13 @@ final class RefreshScopedBeans
   }
 
   void install() {
-    context.addBeanFactoryPostProcessor(_ -> targetNames = findTargetNames());
+    context.addBeanFactoryPostProcessor(_ -> targetBeanNames = findTargetBeanNames());
     context.addApplicationListener(this);
     reads.setScopedReader(this::currentReader);
   }
 
   /** Without a scoped proxy, other beans would keep the old instance. */
-  private List<String> findTargetNames() {
+  private List<String> findTargetBeanNames() {
     return Arrays.stream(beanFactory.getBeanDefinitionNames())
         .filter(ScopedProxyUtils::isScopedTarget)
         .filter(name -> SCOPE.equals(beanFactory.getBeanDefinition(name).getScope()))
@@ -54,7 +62,7 @@ final class RefreshScopedBeans
 
   /** Returns the names that these beans have read if this thread is creating one, or else null. */
   private PropertyNames currentReader() {
-    for (String beanName : targetNames) {
+    for (String beanName : targetBeanNames) {
       if (beanFactory.isCurrentlyInCreation(beanName)) {
         hasCreatedAny = true;
         return names;
@@ -85,8 +93,8 @@ final class RefreshScopedBeans
       reads.kept().include(copiedNames);
     }
     // A later post-processor, such as that of a test's mocks, may have removed a definition.
-    targetNames = findTargetNames();
-    for (String targetName : targetNames) {
+    targetBeanNames = findTargetBeanNames();
+    for (String targetName : targetBeanNames) {
       Object bean = beanFactory.getBean(ScopedProxyUtils.getOriginalBeanName(targetName));
       if (bean instanceof Advised proxy) {
         // Spring Cloud's own advice calls the target directly, so this one must come first.
@@ -112,9 +120,10 @@ final class RefreshScopedBeans
     return names;
   }
 
+  /** Only validates the properties beans. {@link #afterCommit} replaces the instances. */
   @Override
   public Runnable prepare(Sandbox accepted, Sandbox proposed) {
-    for (String beanName : targetNames) {
+    for (String beanName : targetBeanNames) {
       PropertiesClass.of(beanFactory.getType(beanName), beanFactory.getBeanDefinition(beanName))
           .filter(PropertiesClass::canCopy)
           .ifPresent(properties -> proposed.bind(beanName, properties));
@@ -125,10 +134,10 @@ final class RefreshScopedBeans
   /** Creates the beans immediately, so that a failure rejects the change and not each request. */
   @Override
   public void afterCommit() {
-    // The starter does not depend on Spring Cloud.
+    // This uses reflection, because the starter does not depend on Spring Cloud.
     Scope scope = beanFactory.getRegisteredScope(SCOPE);
     ReflectionUtils.invokeMethod(ReflectionUtils.findMethod(scope.getClass(), "refreshAll"), scope);
-    for (String beanName : targetNames) {
+    for (String beanName : targetBeanNames) {
       if (!beanFactory.getBeanDefinition(beanName).isLazyInit()) {
         beanFactory.getBean(beanName);
       }
