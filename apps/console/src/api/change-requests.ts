@@ -2,6 +2,7 @@ import { queryOptions } from '@tanstack/react-query';
 import { cheap, polled } from './freshness';
 import { api, type ApiSchemas, dataOf } from './client';
 import { filteredPagedQuery, queryClient } from './queries';
+import type { AcceptQuery, IdempotencyHeader } from './retry-write';
 import { sendRollback } from './send-rollback';
 
 /** A change that is waiting for approval, for its scheduled time, or both. */
@@ -70,7 +71,6 @@ export const activeChangeRequestsQuery = (
       ).items;
     },
   });
-import type { AcceptQuery, IdempotencyHeader } from './retry-write';
 
 export interface ChangeRequestFilter {
   readonly projectId?: string | undefined;
@@ -94,7 +94,10 @@ export const changeRequestQuery = (requestId: string) =>
 
 const maxPatchOperations = 1_000;
 
-/** `expectedVersion` is checked only when the change request is saved, so later edits of other values do not void it. */
+/**
+ * Sends an item as its patch if it has a usable one, and otherwise as the whole content. A patch's `expectedVersion` is
+ * checked only when the change request is saved, so later edits of other values do not void the change request.
+ */
 function asPatch(item: ChangeItem): ChangeItem {
   const { projectId, key, expectedVersion, patch = [] } = item;
   const isUsable = patch.length > 0 && patch.length <= maxPatchOperations;

@@ -59,6 +59,11 @@ const ssoPendingKey = `leaving ${consoleUrl.pathname}`;
 /** Broadcast to the other tabs: the user who signed in, or null after a sign-out. */
 type TabMessage = Pick<User, 'id'> | null;
 
+function lastUserOf(state: LoginState): User | undefined {
+  if (state.status === 'signedIn') return state.user;
+  return state.status === 'signedOut' ? state.lastUser : undefined;
+}
+
 /**
  * The browser's session. The access token is kept in memory only; the session is in an HttpOnly cookie shared by all
  * tabs.
@@ -194,16 +199,11 @@ class Login {
       const renewAt = renewIn === undefined ? undefined : Date.now() + renewIn * 1000;
       this.state.set({ status: 'signedIn', user, accessToken, validUntil, hasAccount, renewAt, shortSessions });
     } else if (previous.status !== 'signedOutElsewhere') {
-      const lastUser =
-        previous.status === 'signedIn'
-          ? previous.user
-          : previous.status === 'signedOut'
-            ? previous.lastUser
-            : undefined;
-      this.state.set({ status: 'signedOut', lastUser });
+      this.state.set({ status: 'signedOut', lastUser: lastUserOf(previous) });
     }
   }
 
+  /** GET reads the session, POST signs in, PUT extends the session, and DELETE signs out. */
   async #request<Body = SessionResponse>(
     method: 'GET' | 'POST' | 'PUT' | 'DELETE',
     body?: object,

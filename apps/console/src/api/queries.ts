@@ -16,13 +16,13 @@ import { isConflict, isGone, Problem } from './problem';
 
 /** The response cache. `followServer` keeps it current, so a write does not have to invalidate anything. */
 export const queryClient: QueryClient = new QueryClient({
-  // A conflict proves that the screen is stale. Its form can offer the latest state only when that has loaded.
+  // A conflict proves that the screen is stale. Refetch, so that the form can offer the latest state.
   mutationCache: new MutationCache({ onError: (error) => void (isConflict(error) && queryClient.invalidateQueries()) }),
   queryCache: new QueryCache({
-    // Without its data, a screen shows the error as it would after a reload.
+    // Drop the cached data of a resource that is gone, so that its screen shows the error as it would after a reload.
     onError: (error, query) => {
-      const isKept = error instanceof Problem && error.status === 404 && query.meta?.outlivesDeletion;
-      if (isGone(error) && !isKept) query.setState({ data: undefined });
+      const keepsData = error instanceof Problem && error.status === 404 && query.meta?.outlivesDeletion;
+      if (isGone(error) && !keepsData) query.setState({ data: undefined });
     },
   }),
   defaultOptions: {
@@ -253,7 +253,7 @@ export const changesetQuery = (changesetId: string) =>
 
 type Webhook = ApiSchemas['WebhookDto'];
 
-/** A hold and the validity of an old secret end without a log entry. */
+/** A Retry-After hold and an old secret expire without a log entry, so only polling notices their end. */
 const hasTimedState = ({ retryAfter, previousSecretUntil }: Webhook): boolean =>
   Boolean(retryAfter ?? previousSecretUntil);
 

@@ -39,7 +39,7 @@ export const rolloutQuery = (requestId: string) =>
       ),
   });
 
-/** What a rollout of these configs could and could not notice. Requires the editor role. */
+/** Previews which failures a rollout of these configs could and could not notice. Requires the editor role. */
 export const rolloutPreviewQuery = (
   projectId: string,
   keys: readonly string[],

@@ -1,3 +1,5 @@
+// Computes minimal edits of JSON text, so that formatting and the digits of other values stay as they are. The
+// functions that take a path return no edits for invalid JSON, and throw unless the result is the intended value.
 import { pointerOf } from '@config-guardian/values';
 import { type ChildrenChange, childrenOf, indexOfChild, type JsonChild, matchesChange } from './json-children';
 import { findNearest, type JsonNode, kindOf, parseJson, type Path, pretty } from './json-tree';
@@ -119,22 +121,24 @@ function addChild(root: JsonNode, container: JsonNode, path: Path, valueText: st
   const { node } = container;
   const step = path.at(-1);
   const isList = kindOf(container) === 'array';
-  if (typeof step !== (isList ? 'number' : 'string') || (!isList && kindOf(container) !== 'object')) return [];
+  const fitsContainer = isList ? typeof step === 'number' : typeof step === 'string' && kindOf(container) === 'object';
+  if (!fitsContainer) return [];
   const children = childrenOf(container);
   const index = isList ? Math.min(Number(step), children.length) : children.length;
   const name = isList ? '' : `${JSON.stringify(step)}: `;
   const whitespace = whitespaceBeforeChild(container, children, path.length);
   const insertion = name + (whitespace.includes('\n') ? reindent(valueText, whitespace) : valueText);
-  const [before, following] = [children[index - 1], children[index]];
-  const contentStart = node.offset + 1;
-  const end = node.offset + node.length - 1;
-  const edit = before
-    ? { from: before.to, to: before.to, insert: `,${whitespace}${insertion}` }
-    : following
-      ? { from: following.from, to: following.from, insert: `${insertion},${whitespace}` }
-      : { from: contentStart, to: end, insert: whitespace + insertion + whitespace.replace(/(?:\t| {1,2})$/, '') };
+  const chooseEdit = (): TextEdit => {
+    const [previous, following] = [children[index - 1], children[index]];
+    if (previous) return { from: previous.to, to: previous.to, insert: `,${whitespace}${insertion}` };
+    if (following) return { from: following.from, to: following.from, insert: `${insertion},${whitespace}` };
+    // The container is empty. Its closing bracket is indented one level less than the new child.
+    const closingWhitespace = whitespace.replace(/(?:\t| {1,2})$/, '');
+    const insert = whitespace + insertion + closingWhitespace;
+    return { from: node.offset + 1, to: node.offset + node.length - 1, insert };
+  };
   const added = { ...(!isList && { name: String(step) }), text: valueText };
-  return verifyEdits(root, [edit], path, (all) => all.toSpliced(index, 0, added));
+  return verifyEdits(root, [chooseEdit()], path, (all) => all.toSpliced(index, 0, added));
 }
 
 /** The whitespace before each child of a container, which a new child copies. */

@@ -47,7 +47,7 @@ export interface Merge {
 /**
  * Three-way merge. Objects are merged field by field, as when promoting to an environment, arrays of objects entry by
  * entry, and a text config line by line. Anything else, including a string inside an object, is a single value.
- * The local side sets `writtenPaths` even where it keeps the base's value, so the other side's change there is a conflict.
+ * `writtenPaths` are the paths that a local patch sets, possibly to the value that they have in the base.
  */
 export function merge(
   versions: {
@@ -62,26 +62,32 @@ export function merge(
     exactValueOf(versions.mine),
     exactValueOf(versions.theirs),
   ];
-  const { local, conflicts } = mergeContents({ base, ours: mine, theirs });
-  const repeated = new Map<string, Conflict>();
+  const sides = { base, ours: mine, theirs };
+  const { local, conflicts } = mergeContents(sides);
+  return { local, conflicts: [...conflicts, ...findRewriteConflicts(sides, writtenPaths)] };
+}
+
+/** Finds where a local patch sets the base's value again, which looks like no change, and the other side changed it. */
+function findRewriteConflicts({ base, ours: mine, theirs }: MergeSides, writtenPaths: readonly string[]): Conflict[] {
+  const conflicts = new Map<string, Conflict>();
   for (const path of writtenPaths) {
     const tokens = tokensOf(path) ?? [];
     if (isSameJsonValue(valueAt(base, tokens), valueAt(theirs, tokens))) continue;
     // List positions shift, and a removed object has no fields, so these conflict as a whole.
-    const end = tokens.findIndex((_token, depth) =>
+    const firstNonObject = tokens.findIndex((_token, depth) =>
       [base, theirs].some((side) => !isJsonObject(valueAt(side, tokens.slice(0, depth)))),
     );
-    const outer = end === -1 ? tokens : tokens.slice(0, end);
+    const outer = firstNonObject === -1 ? tokens : tokens.slice(0, firstNonObject);
     const [pointer, value] = [pointerOf(outer), valueAt(mine, outer)];
     if (isSameJsonValue(valueAt(base, outer), value))
-      repeated.set(pointer, {
+      conflicts.set(pointer, {
         pointer,
         base: toText(value),
         mine: toText(value),
         theirs: toText(valueAt(theirs, outer)),
       });
   }
-  return { local, conflicts: [...conflicts, ...repeated.values()] };
+  return [...conflicts.values()];
 }
 
 function mergeContents(sides: MergeSides): Merge {

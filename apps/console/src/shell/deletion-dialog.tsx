@@ -116,13 +116,14 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose, ...
 /** The environments that lose something. A config remains in the environments of its project. */
 function targetsOf(kind: Kind, preview: DeletionPreview): readonly Target[] {
   const { name, projectName, parentName, environments } = preview;
+  // A base project has no outer name. So one name means a base project, and two mean a project and its environment.
   const names = kind === 'project' ? [projectName, name] : [parentName, projectName];
   const [baseName, environment = null] = names.filter((each) => each !== undefined);
-  const instances = environments.reduce((rest, each) => rest - each.instances, preview.instances);
+  const ownInstances = environments.reduce((rest, each) => rest - each.instances, preview.instances);
   const own = { projectName: baseName, environment, showsBase: environments.length > 0 };
   if (kind === 'other') return [own];
   const others = environments.map((each) => ({ ...own, environment: each.name, instances: each.instances }));
-  return [{ ...own, instances }, ...(kind === 'project' ? others : [])];
+  return [{ ...own, instances: ownInstances }, ...(kind === 'project' ? others : [])];
 }
 
 const ConfigImpact = ({ name: key, environments }: DeletionPreview) =>
@@ -221,16 +222,12 @@ const UserImpact = ({ tokens, soleAdminOf, leftovers }: DeletionPreview) => (
 /** The node reports a far-future date for items that can be restored for as long as their project exists. */
 const farFutureYear = '2100';
 
-const RestoreNote = ({ restorableUntil }: DeletionPreview) => (
-  <p>
-    {restorableUntil === null ? (
-      'This cannot be undone.'
-    ) : restorableUntil > farFutureYear ? (
-      'It can be restored later, with its history.'
-    ) : (
-      <>
-        It can be restored until <ClockTime time={restorableUntil} />.
-      </>
-    )}
-  </p>
-);
+function RestoreNote({ restorableUntil }: DeletionPreview) {
+  if (restorableUntil === null) return <p>This cannot be undone.</p>;
+  if (restorableUntil > farFutureYear) return <p>It can be restored later, with its history.</p>;
+  return (
+    <p>
+      It can be restored until <ClockTime time={restorableUntil} />.
+    </p>
+  );
+}

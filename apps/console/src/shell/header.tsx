@@ -48,7 +48,7 @@ export function Header({ isMenuOpen, onToggleMenu }: HeaderProps) {
           aria-label={name === undefined ? 'Projects: switch' : `Project: ${name}. Switch`}
           title={name}
           className="switch"
-          menu={<OtherProjects />}
+          menu={<ProjectMenuItems />}
         >
           <span className="clipped" dir="auto">
             {name === undefined ? 'Projects' : revealBidiControls(name)}
@@ -68,19 +68,21 @@ export function Header({ isMenuOpen, onToggleMenu }: HeaderProps) {
 
 /** The current environment, with a menu that opens the same screen in another one. */
 function EnvironmentSwitcher({ family: { current, accessible } }: { family: ProjectFamily }) {
-  const { key } = useParams({ strict: false });
+  const { key: configKey } = useParams({ strict: false });
+  const isConfigOpen = configKey !== undefined;
   const screen = useCurrentDestination();
-  // These settings cover all environments.
+  // Only settings screens have a scope. Unless it is one environment, there is nothing to switch.
   if (screen?.scope && screen.scope !== 'environment') return null;
   const menu = (
     <>
-      <p>{key === undefined ? 'Go to' : 'Go to this config in'}</p>
+      <p>{isConfigOpen ? 'Go to this config in' : 'Go to'}</p>
       {accessible.map((project) => (
         <MenuLink
           key={project.id}
-          to={key === undefined ? (screen?.to ?? '/projects/$projectId/configs') : '/projects/$projectId/configs/$key'}
-          params={{ projectId: project.id, key }}
-          search={key === undefined ? true : {}}
+          to={isConfigOpen ? '/projects/$projectId/configs/$key' : (screen?.to ?? '/projects/$projectId/configs')}
+          params={{ projectId: project.id, key: configKey }}
+          // `true` keeps the URL's filters. A config's parameters are dropped, as versions differ by environment.
+          search={isConfigOpen ? {} : true}
         >
           <EnvironmentBadge project={project} />
           {project.id === current.id && <Icon name="check" size={16} />}
@@ -96,22 +98,23 @@ function EnvironmentSwitcher({ family: { current, accessible } }: { family: Proj
   );
 }
 
-const maxProjects = 8;
+const maxListedProjects = 8;
 
-function OtherProjects() {
+/** Links to the first few projects. Each opens in the environment where the user last worked. */
+function ProjectMenuItems() {
   const { data: all = [] } = useInfiniteQuery(reachableProjectsQuery());
-  const shown = all.slice(0, maxProjects);
-  const { entryIdOf } = useLastEnvironments(shown);
+  const shown = all.slice(0, maxListedProjects);
+  const { projectIdToOpen } = useLastEnvironments(shown);
   return (
     <>
       <p>Go to</p>
       {shown.map(({ id, ...project }) => (
-        <MenuLink key={id} to="/projects/$projectId/configs" params={{ projectId: entryIdOf(id) }}>
+        <MenuLink key={id} to="/projects/$projectId/configs" params={{ projectId: projectIdToOpen(id) }}>
           <UserText>{listedNameOf(project)}</UserText>
         </MenuLink>
       ))}
       <hr />
-      {all.length > maxProjects && <MenuItem onClick={openPalette}>Find another project</MenuItem>}
+      {all.length > maxListedProjects && <MenuItem onClick={openPalette}>Find another project</MenuItem>}
       <MenuLink to="/">All projects</MenuLink>
     </>
   );

@@ -27,5 +27,5 @@ export function lastEnvironmentOf(projectId: string, readable: readonly Pick<Pro
 export function useLastEnvironments(projects: readonly Pick<Project, 'id'>[]) {
   const rememberedIds = projects.flatMap(({ id }) => localStorage.getItem(storageKeyOf(id)) ?? []);
   const { data: readable = [], isLoading } = useQuery(projectsByIdQuery(rememberedIds));
-  return { entryIdOf: (projectId: string): string => lastEnvironmentOf(projectId, readable), isLoading };
+  return { projectIdToOpen: (projectId: string): string => lastEnvironmentOf(projectId, readable), isLoading };
 }

@@ -168,15 +168,15 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
   const schemaResults = useInfiniteQuery({ ...schemasQuery(term), enabled: hasQuery });
   const userResults = useInfiniteQuery({ ...usersQuery(term), enabled: hasQuery && currentUser?.isAdmin === true });
   const { projectScreens, globalScreens } = useDestinations(currentProjectId);
-  const configs = hasQuery ? [byKey, byText].flatMap(({ data }) => data?.items ?? []) : [];
-  const items = [...new Map(configs.map((config) => [`${config.projectId} ${config.key}`, config])).values()];
-  const projectInfos = useProjectInfos(items.map(({ projectId }) => projectId));
+  const configMatches = hasQuery ? [byKey, byText].flatMap(({ data }) => data?.items ?? []) : [];
+  const configs = [...new Map(configMatches.map((config) => [`${config.projectId} ${config.key}`, config])).values()];
+  const projectInfos = useProjectInfos(configs.map(({ projectId }) => projectId));
   const words = searchTermsOf(term);
   const countMatchingWords = (key: string): number =>
     words.filter((word) => key.toLowerCase().includes(word.toLowerCase())).length;
   /**
    * Exact key matches rank first, then keys that contain the most search terms. Ties go to production, then to the
-   * current project.
+   * current project. A lower rank comes first, and each weight (4, 2, 1) exceeds the sum of the smaller ones.
    */
   const rank = ({ projectId, key }: { readonly projectId: string; readonly key: string }): number =>
     (key === term ? 0 : 4 * (1 + words.length - countMatchingWords(key))) +
@@ -185,7 +185,7 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
   const matchesQuery = ({ label, keywords }: Destination): boolean =>
     label.toLowerCase().includes(term.toLowerCase()) ||
     // A keyword must not displace the configs that the user is looking for.
-    (items.length === 0 && keywords?.includes(term.toLowerCase()) === true);
+    (configs.length === 0 && keywords?.includes(term.toLowerCase()) === true);
   const screens = [
     ...projectScreens.filter(matchesQuery).map(({ icon, label, to }): Result => ({
       id: to,
@@ -199,7 +199,7 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
       .map(({ icon, label, to }): Result => ({ id: to, icon, text: label, open: () => navigate({ to }) })),
   ];
   const resources = [
-    ...items
+    ...configs
       .toSorted((a, b) => rank(a) - rank(b))
       .slice(0, maxConfigs)
       .map(({ projectId, key, matches = [], moreMatches }): Result => {
@@ -218,7 +218,7 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
       icon: 'projects',
       text: <UserText>{listedNameOf(project)}</UserText>,
       open: () =>
-        navigate({ to: '/projects/$projectId/configs', params: { projectId: lastEnvironments.entryIdOf(id) } }),
+        navigate({ to: '/projects/$projectId/configs', params: { projectId: lastEnvironments.projectIdToOpen(id) } }),
     })),
     ...((hasQuery && schemaResults.data) || []).slice(0, maxPerKind).map(({ id, name }): Result => ({
       id,
@@ -244,7 +244,7 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
   return {
     // Screens come first, because few of them match a query while many configs do.
     results: hasQuery
-      ? [...screens, ...resources, ...(items.length > 0 ? [allResultsLink] : [])]
+      ? [...screens, ...resources, ...(configs.length > 0 ? [allResultsLink] : [])]
       : [...resources, ...screens],
     isLoading:
       lastEnvironments.isLoading ||

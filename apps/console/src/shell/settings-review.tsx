@@ -21,7 +21,7 @@ export const FactList = ({ facts }: { readonly facts: Facts }) => (
   </dl>
 );
 
-/** What saving would do in one project. */
+/** The effect that saving would have on one project. */
 export interface SettingsPreview {
   readonly before: Facts;
   readonly after: Facts;

@@ -45,7 +45,7 @@ export const toPreviewChanges = (changes: readonly ApiSchemas['ShownChangeDto'][
 export type SchemaRef = ApiSchemas['NamedSchemaDto'];
 
 interface ChangeListProps {
-  /** It shows whether a config that is a single value is a password. */
+  /** If the config is a single value, the key decides whether it is masked as a password. */
   readonly configKey: string | undefined;
   readonly changes: readonly DisplayChange[];
   /** The schemas before and after. If they differ, that is listed first. */
@@ -111,12 +111,13 @@ function ValueChange({ configKey, isPlainData, ...change }: ChangeLineProps) {
   const { pointer, positions, before, after } = formatSecretChange({ ...change, ...sides }, isPlainData);
   const [isFull, setIsFull] = useState(false);
   const [beforeText, afterText] = shortenSides(before, after, isFull ? Infinity : maxValueLength);
+  const removedLabel = afterText === undefined ? 'removed: ' : '';
   return (
     <>
       <b>
         <UserText>{formatChangePath({ pointer, positions })}</UserText>
       </b>{' '}
-      {beforeText === undefined ? 'new: ' : afterText === undefined ? 'removed: ' : ''}
+      {beforeText === undefined ? 'new: ' : removedLabel}
       {beforeText !== undefined && (
         <del>
           <UserText isCode>{beforeText}</UserText>
@@ -146,13 +147,13 @@ export function ChangeLine(props: ChangeLineProps) {
   const { configKey, pointer, positions, before, after, hunks, isPlainData } = props;
   const location = { key: configKey, pointer };
   const texts = useMemo(() => textChangeOf(before, after, isPlainData), [before, after, isPlainData]);
-  const diff = texts ? (
-    <TextDiff {...texts} location={location} />
-  ) : hunks?.length === 0 ? (
-    `switched between plain text and ${isPlainData ? 'object' : 'template'}`
-  ) : (
-    hunks && <LineDiff hunks={hunks} location={location} />
-  );
+  const renderDiff = () => {
+    if (texts) return <TextDiff {...texts} location={location} />;
+    // If the server's diff has no hunks, the lines are equal and only the kind of text has changed.
+    if (hunks?.length === 0) return `switched between plain text and ${isPlainData ? 'object' : 'template'}`;
+    return hunks && <LineDiff hunks={hunks} location={location} />;
+  };
+  const diff = renderDiff();
   if (!diff) return <ValueChange {...props} />;
   const textPointer = isPlainData ? pointer : pointer.replace(referenceSuffix, '');
   return (

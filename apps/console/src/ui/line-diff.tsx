@@ -23,17 +23,23 @@ interface Row {
 /** Rendering is limited, so that a diff of a large text does not freeze the page. */
 const [firstPageSize, pageSize, maxLineLength] = [100, 1_000, 2_000];
 
+const lineEndings = [
+  { name: 'CRLF', characters: '\r\n' },
+  { name: 'LF', characters: '\n' },
+];
+
+/** Each line of a hunk starts with its sign: `+`, `-`, or a space if it is unchanged. */
 function rowsOf(hunks: readonly LineHunk[]): readonly Row[] {
   return hunks.flatMap(({ beforeLine, afterLine, lines }) =>
     lines.map((line, position) => {
       const sign = line.charAt(0);
-      const ending = line.endsWith('\r\n') ? 'CRLF' : line.endsWith('\n') ? 'LF' : '';
+      const ending = lineEndings.find(({ characters }) => line.endsWith(characters));
       return {
         sign,
         beforeLine: sign === '+' ? undefined : beforeLine++,
         afterLine: sign === '-' ? undefined : afterLine++,
-        text: line.slice(1, line.length - ending.length / 2),
-        ending,
+        text: line.slice(1, line.length - (ending?.characters.length ?? 0)),
+        ending: ending?.name ?? '',
         startsHunk: position === 0,
       };
     }),

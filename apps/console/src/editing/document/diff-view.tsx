@@ -16,7 +16,7 @@ import { RevealButton } from '../../ui/masked-values';
 import { editorTheme } from './editor-theme';
 
 interface DiffViewProps {
-  /** It shows whether a document that is a single value is a password. */
+  /** If the document is a single value, the key decides whether it is masked as a password. */
   readonly configKey: string | undefined;
   readonly before: string;
   readonly after: string;
@@ -34,17 +34,21 @@ const diffConfig = { scanLimit: 5_000, timeout: 500 };
 export function DiffView({ areChangesListed = false, ...props }: DiffViewProps) {
   const { configKey, before, after, labels } = props;
   const isPlainData = useIsPlainData();
-  const isText = useMemo(() => textChangeOf(before, after, isPlainData) !== undefined, [before, after, isPlainData]);
+  const isTextConfig = useMemo(
+    () => textChangeOf(before, after, isPlainData) !== undefined,
+    [before, after, isPlainData],
+  );
   const textChanges = useMemo(() => {
-    if (areChangesListed || ![before, after].some((text) => text.includes('\\n'))) return [];
+    const mayHaveMultilineStrings = (json: string): boolean => json.includes('\\n');
+    if (areChangesListed || ![before, after].some(mayHaveMultilineStrings)) return [];
     const [beforeRoot, afterRoot] = [parseJson(before).root, parseJson(after).root];
     const changes = beforeRoot && afterRoot ? changesBetween(beforeRoot, afterRoot) : [];
     return changes.filter((change) => textChangeOf(change.before, change.after));
   }, [areChangesListed, before, after]);
   return (
     <>
-      {!isText && <JsonDiff {...props} />}
-      {(textChanges.length > 0 || (isText && !areChangesListed)) && (
+      {!isTextConfig && <JsonDiff {...props} />}
+      {(textChanges.length > 0 || (isTextConfig && !areChangesListed)) && (
         <div>
           <b>{labels.join(' → ')}</b>
           {textChanges.length > 0 ? (

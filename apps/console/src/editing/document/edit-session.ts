@@ -29,7 +29,7 @@ export function toBaseVersion({ version, content }: PublishedVersion): BaseVersi
 /** The content that a change request proposes. */
 export interface RequestedContent {
   readonly text: string;
-  /** The paths of its patch. An extension or a schedule may set a value that the base version has already. */
+  /** The paths that the change request's patch sets, even to a value that the base version has already. */
   readonly writtenPaths: readonly string[];
 }
 
@@ -100,8 +100,9 @@ export class EditSession {
     const { text: published } = this.base.get();
     if (text === (this.#requested?.text ?? published)) return false;
     if (this.#requested || this.changes()?.length !== 0) return true;
-    // The order of fields is ignored only in an existing config.
-    return this.#draftKey?.kind !== undefined && compact(text) !== compact(published);
+    // No value has changed. Field order still counts in a schema or a new config, whose draft keys have a `kind`.
+    const doesOrderMatter = this.#draftKey?.kind !== undefined;
+    return doesOrderMatter && compact(text) !== compact(published);
   }
 
   setFields(fields: DraftFields): void {
@@ -114,7 +115,7 @@ export class EditSession {
     return root && changesBetween(this.base.get().root, root);
   }
 
-  /** Whether it edits a patch, which can conflict with a newer version even if its text has no changes. */
+  /** Whether the session edits a change request's patch, which can conflict with a newer version even if unedited. */
   get isPatch(): boolean {
     return Boolean(this.#requested?.writtenPaths.length);
   }

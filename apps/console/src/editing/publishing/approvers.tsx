@@ -12,7 +12,7 @@ import { RequestProject } from './request-project';
 
 type ProjectApprovers = ApiSchemas['ProjectApproversDto'];
 
-/** The item of a dry run has both schemas instead of `changesSchema`. */
+/** A change to find approvers for. A dry run's item fits too: it has both schemas instead of `changesSchema`. */
 export interface PlannedChange extends Readonly<ApiSchemas['PlannedChangeDto']> {
   readonly previousSchema?: SchemaRef | null;
   readonly schema?: SchemaRef | null;
@@ -20,6 +20,7 @@ export interface PlannedChange extends Readonly<ApiSchemas['PlannedChangeDto']> 
 
 /** Says who could approve these changes, before the user opens a change request. */
 export function Approvers({ changes }: { readonly changes: readonly PlannedChange[] }) {
+  // The approvers depend only on these properties of a change, so equal ones are sent once.
   const kinds = changes.map(({ projectId, operation, changesSchema, schemaId, previousSchema, schema }) => ({
     projectId,
     operation,
@@ -80,6 +81,7 @@ function ApproverList({ query: { data, isError }, namesProjects }: ApproverListP
   const groups = toGroups(projects);
   const hidesProjects =
     groups.length > maxCollapsedGroups || groups.some(({ projectIds }) => projectIds.length > maxCollapsedProjects);
+  const expandLabel = hidesProjects ? `Show all ${projects.length} projects` : 'Show more approvers';
   const isLong = hidesProjects || groups.some(({ members }) => members.length > maxCollapsedMembers);
   return (
     <div className="approvers">
@@ -94,7 +96,7 @@ function ApproverList({ query: { data, isError }, namesProjects }: ApproverListP
       ))}
       {isLong && (
         <button type="button" className="link" aria-expanded={isExpanded} onClick={() => setIsExpanded(!isExpanded)}>
-          {isExpanded ? 'Show fewer' : hidesProjects ? `Show all ${projects.length} projects` : 'Show more approvers'}
+          {isExpanded ? 'Show fewer' : expandLabel}
         </button>
       )}
     </div>

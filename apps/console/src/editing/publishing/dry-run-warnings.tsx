@@ -13,7 +13,7 @@ import { findReplacedPlaintext } from '../../json/secret-references';
 import { toChanges } from '../../ui/change-list';
 
 export const warningsOf = (dryRun: DryRun): readonly Warning[] =>
-  capWarnings([...dryRun.warnings, ...findOtherRevivals(dryRun)]);
+  capWarnings([...dryRun.warnings, ...findRestoredTemporaryValues(dryRun)]);
 
 /** Shows all warnings of one dry run. */
 export function DryRunWarnings({ dryRun }: { dryRun: DryRun }) {
@@ -33,10 +33,10 @@ export function DryRunWarnings({ dryRun }: { dryRun: DryRun }) {
 }
 
 /**
- * An editor's rollback and a rollback to a point in time are plain updates to the server. It reports the temporary
- * values that an update restores only in the item's preview.
+ * Builds the missing warnings about temporary values that a change restores. For a plain update, the server reports
+ * such values only in the item's preview. An editor's rollback and a rollback to a point in time are plain updates.
  */
-function findOtherRevivals({ previews, warnings }: DryRun): readonly Warning[] {
+function findRestoredTemporaryValues({ previews, warnings }: DryRun): readonly Warning[] {
   return previews.flatMap(({ projectId, key, expiryWarnings = [] }) =>
     expiryWarnings
       .filter(({ kind }) => kind === 'brings-back')

@@ -1,3 +1,5 @@
+// Shows the instances that use a config only after a restart. Some apps restart by themselves, with their instances
+// taking turns (`turns`). All other instances wait for a person to restart them.
 import { adviseOnBlockers, describePendingRestarts, formatCount } from '@config-guardian/values';
 import { useQueries } from '@tanstack/react-query';
 import type { ReactNode } from 'react';

@@ -45,7 +45,7 @@ export function PublishActions(props: PublishActionsProps) {
         ?.querySelector('[role="alert"], [aria-invalid="true"]')
         ?.scrollIntoView({ block: 'center' });
   }, [failure]);
-  /** Most dialogs are not forms. Clicking the button respects every reason for which it is disabled. */
+  /** Submits by clicking the button, because most dialogs are not forms. A disabled button ignores the click. */
   const submit = (event: Pick<Event, 'preventDefault'>): void => {
     event.preventDefault();
     footer.current?.querySelector<HTMLButtonElement>('[type="submit"]')?.click();
@@ -54,11 +54,13 @@ export function PublishActions(props: PublishActionsProps) {
     if (event.key === 'Enter' && !event.nativeEvent.isComposing) submit(event);
   };
   useWindowEvent('keydown', (event) => {
+    const isCtrlEnter = event.key === 'Enter' && (event.ctrlKey || event.metaKey);
     // A key that is still held from opening the review must not publish.
-    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.repeat || event.defaultPrevented) return;
+    if (!isCtrlEnter || event.repeat || event.defaultPrevented) return;
     const scope = footer.current?.closest('[role="dialog"]') ?? footer.current?.closest('form');
     if (scope?.contains(document.activeElement) && !document.activeElement?.matches('a')) submit(event);
   });
+  // A rollout cannot expire, so its expiry input is shown only while it has a value that must be cleared.
   const onlyTime = requiredTime ?? (isStaged && times.until === '' ? 'publishAt' : undefined);
   return (
     <>
@@ -188,6 +190,7 @@ function Footer({ form, ref: footer, ...props }: PartProps & { readonly ref: Ref
   const risks = dryRun ? warningsOf(dryRun).filter(isRisk) : [];
   const showRisks = (): void =>
     footer.current?.parentElement?.querySelector('[data-risks]')?.scrollIntoView({ block: 'center' });
+  // A click that comes before validation and the dry run have finished is deferred until they have.
   const isChecked = isValidated && !dryRun?.isPending;
   /** Recorded from the DOM event, because `PublishButton` may report the click later. */
   const wasCheckedAtClick = useRef(false);

@@ -14,6 +14,7 @@ import { offerChangeRequest, truncateTitle } from './request-notices';
 import { undoTitle } from './undo-title';
 import { notifyRisks, WriteWarnings } from './write-warnings';
 
+/** A part of a change that the undo does not reverse, for example because it was changed again later. */
 export type LeftAlone = ApiSchemas['LeftAloneDto'] | { readonly reason: 'project-deleted' };
 export type UndoPlan = Omit<ApiSchemas['ProposedUndoDto'], 'leftAlone'> & { readonly leftAlone: readonly LeftAlone[] };
 
@@ -108,6 +109,7 @@ export async function undoChanges(
   }
 }
 
+/** Publishes the undos in order. If one needs approval, offers a change request for that one and all later ones. */
 async function applyUndos(
   undos: readonly PlannedUndo[],
   leftAlone: readonly LeftAlone[],
@@ -121,8 +123,9 @@ async function applyUndos(
       const created = await retryWrite((header) => dataOf(api.POST('/v1/changesets', { params: { header }, body })));
       notifyRisks(created.warnings ?? []);
       undoneCount += body.items.length;
-      const rest = next.plan.hasMore ? await fetchUndoPlan(next.index) : undefined;
-      remaining = [...(rest?.items.length ? [{ ...next, plan: rest }] : []), ...remaining.slice(1)];
+      // A large undo takes several changesets, so its next part goes to the front of the queue.
+      const nextPart = next.plan.hasMore ? await fetchUndoPlan(next.index) : undefined;
+      remaining = [...(nextPart?.items.length ? [{ ...next, plan: nextPart }] : []), ...remaining.slice(1)];
     }
   } catch (error) {
     const needsApproval = hasCode(error, 'approval-required');
@@ -137,8 +140,8 @@ async function applyUndos(
     offerChangeRequest(() => remaining.map(({ title, plan }) => toUndoBody(title, plan)));
     return;
   }
-  if (leftAlone.length === 0) await onUndone?.().catch(notifyError);
   if (leftAlone.length > 0) return notifyWarning(`Partly undone: ${summarizeLeftAlone(leftAlone)}.`);
+  await onUndone?.().catch(notifyError);
   if (successMessage !== undefined)
     reportPublished(
       successMessage,

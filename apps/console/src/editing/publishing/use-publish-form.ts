@@ -110,7 +110,10 @@ function useAttempt({ mutation, buildRequest, onRequested, ...props }: PublishAc
 
 export type PublishForm = ReturnType<typeof usePublishForm>;
 
-/** Combines the user's choices with the project's protection to decide how a change is published. */
+/**
+ * Combines the user's choices with the project's protection to decide how a change is published. An immediate change is
+ * written by `onPublish`. Every other change becomes a change request, which is also how a rollout starts.
+ */
 export function usePublishForm(props: PublishActionsProps) {
   const { projectId, onPublish, isSplit = false } = props;
   const attempt = useAttempt(props);
@@ -134,16 +137,17 @@ export function usePublishForm(props: PublishActionsProps) {
     safeguardErrors.areStagesRequired ||
     Boolean(props.canRollOut && !props.isExemptFromStages && !props.previewErrors && safeguards?.stages);
   const isStaged = !isEmergency && (needsStages || wantsStages);
+  // Stages can be required of a change that cannot be rolled out. Such a change has no plan to edit or send.
   const hasPlan = isStaged && props.canRollOut !== false;
   // Ignore `props.needsApproval` when scheduling or staging: an undo may be exempt from approval now, but not as a
   // change request.
-  const needsApproval =
-    wasApprovalRequired || ((isScheduled || isStaged ? undefined : props.needsApproval) ?? approvals > 0);
+  const reportedNeedsApproval = isScheduled || isStaged ? undefined : props.needsApproval;
+  const needsApproval = wasApprovalRequired || (reportedNeedsApproval ?? approvals > 0);
   const isImmediate = isEmergency || (mode === 'normal' && !needsApproval && !isStaged);
   const waitsOnlyForApproval =
     needsApproval && !isSplit && !isEmergency && times.publishAt === '' && requiredTime !== 'publishAt';
   const startsRollout = isStaged && !isSplit && !needsApproval && !isScheduled;
-  const isRestricted = needsApproval || needsStages || safeguardErrors.rolloutConflicts.length > 0;
+  const hasRuleToBypass = needsApproval || needsStages || safeguardErrors.rolloutConflicts.length > 0;
 
   const findInputError = (): string | undefined => {
     if (isEmergency) return reason.trim() === '' ? 'Enter a reason' : undefined;
@@ -175,8 +179,8 @@ export function usePublishForm(props: PublishActionsProps) {
     switchMode('normal');
     setHasReturned(!isChosen);
   };
-  const goBack =
-    mode !== initialMode ? () => switchMode('normal') : wantsStages ? () => chooseStages(false) : undefined;
+  const leaveStages = wantsStages ? () => chooseStages(false) : undefined;
+  const goBack = mode === initialMode ? leaveStages : () => switchMode('normal');
   return {
     attempt,
     isLoaded,
@@ -191,7 +195,7 @@ export function usePublishForm(props: PublishActionsProps) {
     approval: { needsApproval, waitsOnlyForApproval, publishOnApproval, setPublishOnApproval },
     schedule: { isScheduled, requiredTime, times, setTimes },
     stages: { needsStages, wantsStages, isStaged, startsRollout, hasPlan, plan, setEditedPlan, chooseStages },
-    emergency: { isEmergency, isOffered: isRestricted && canMakeEmergency, reason, setReason },
+    emergency: { isEmergency, isOffered: hasRuleToBypass && canMakeEmergency, reason, setReason },
   };
 }
 

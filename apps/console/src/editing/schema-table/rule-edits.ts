@@ -172,17 +172,18 @@ export const setChoices =
     const enumPath = [...constraintsPath, 'enum'];
     const json = nodeAt(text, enumPath);
     const toJson = (item: JsonNode) => (kindOf(item) === 'string' ? JSON.stringify(item.node.value) : textOf(item));
-    const names = json ? itemsOf(json).map(toJson) : [];
-    const start = commonPrefixLength(names, next);
-    const suffixLength = commonPrefixLength(names.slice(start).toReversed(), next.slice(start).toReversed());
-    const oldEnd = names.length - suffixLength;
+    const current = json ? itemsOf(json).map(toJson) : [];
+    // Skip the common prefix and suffix. In between, remove surplus items, overwrite the others, and insert new ones.
+    const start = commonPrefixLength(current, next);
+    const suffixLength = commonPrefixLength(current.slice(start).toReversed(), next.slice(start).toReversed());
+    const oldEnd = current.length - suffixLength;
     const newEnd = next.length - suffixLength;
     const steps: SchemaChange[] = [];
     for (let index = oldEnd - 1; index >= newEnd; index--)
-      steps.push((current) => removeValue(current, [...enumPath, index]));
+      steps.push((edited) => removeValue(edited, [...enumPath, index]));
     for (let index = start; index < newEnd; index++) {
       const write = index < oldEnd ? setValue : insertItem;
-      steps.push((current) => write(current, [...enumPath, index], next[index] ?? ''));
+      steps.push((edited) => write(edited, [...enumPath, index], next[index] ?? ''));
     }
     return combineEdits(text, steps);
   };

@@ -109,9 +109,11 @@ export function subschemaForValue(input: Subschema, value: unknown): Subschema {
   return cache.get(valueKey);
 }
 
+/** Keeps the branches of a schema that match the value. If that fails, tries without a value, then keeps the schema. */
 function reduceFor(subschema: SchemaNode, value: unknown): Subschema {
   const reduce = (input: unknown): Subschema =>
     tryNode(() => {
+      // The mark stays only if `reduceNode` throws.
       unresolvable.add(subschema);
       const { node } = subschema.reduceNode(input);
       unresolvable.delete(subschema);
@@ -185,8 +187,9 @@ const kindAliases: Readonly<Record<string, Kind>> = { integer: 'number' };
 /** The types that the schema declares for a value; empty if it declares none. */
 export function declaredKinds(subschema: Subschema): readonly Kind[] {
   const { type, properties, items } = keywordsOf(subschema);
-  const declared = type === undefined ? (properties ? ['object'] : items ? ['array'] : []) : [type].flat();
-  return [...new Set(declared.map((name) => kindAliases[String(name)] ?? (String(name) as Kind)))];
+  if (type === undefined && properties) return ['object'];
+  if (type === undefined) return items ? ['array'] : [];
+  return [...new Set([type].flat().map((name) => kindAliases[String(name)] ?? (String(name) as Kind)))];
 }
 
 /** Depth limit, because a schema may be recursive. */

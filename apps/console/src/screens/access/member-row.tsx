@@ -57,15 +57,18 @@ const RoleChanges = ({ member, selection }: { member: MemberRoles; selection: Se
 
 /** A member's role in each environment, editable where the current user is an admin. */
 export function MemberRow({ member, access }: { member: MemberRoles; access: Access }) {
+  // The current user can open the `accessible` projects, and is an admin of the `managed` ones.
   const { accessible, managed, unmanaged, hasEnvironments } = access;
   const change = useAction({
-    mutationFn: ({ seen, ...selection }: Selection & { readonly seen: MemberRoles }) => setRole(seen, selection),
+    mutationFn: ({ shownMember, ...selection }: Selection & { readonly shownMember: MemberRoles }) =>
+      setRole(shownMember, selection),
   });
   const { ask, dialog } = useConfirmDialog();
   const select = (selection: Selection): void => {
     const rankIn = ({ id }: Project): number => rankOf(member.roles.get(id)?.role);
-    const onConfirm = (): void => change.mutate({ ...selection, seen: member });
-    if (selection.projects.every((project) => rankIn(project) >= rankOf(selection.role))) onConfirm();
+    const onConfirm = (): void => change.mutate({ ...selection, shownMember: member });
+    const grantsNoMoreAccess = selection.projects.every((project) => rankIn(project) >= rankOf(selection.role));
+    if (grantsNoMoreAccess) onConfirm();
     else
       ask({
         label: `Grant the ${selection.role} role`,
@@ -141,6 +144,7 @@ export function MemberRow({ member, access }: { member: MemberRoles; access: Acc
   );
 }
 
+/** A role with more access has a higher rank. Without a role, the rank is -1. */
 const rankOf = (role: Role | undefined): number => roleChoices.findIndex((choice) => choice.role === role);
 
 interface BaseRoleMenuProps {
@@ -165,8 +169,8 @@ function BaseRoleMenu({ member, access: { managed, unmanaged }, base, onSelect }
     );
     const inBase = { projects: [base], role };
     const higher = managed.filter((project) => rankOf(roleIn(project)) > rankOf(role));
-    const skipsEnvironments = higher.includes(base) && higher.length + unmanaged.length > 1;
-    if (!skipsEnvironments) return [item(description, inBase)];
+    const mayKeepHigherRoles = higher.includes(base) && higher.length + unmanaged.length > 1;
+    if (!mayKeepHigherRoles) return [item(description, inBase)];
     return [
       item('In base and all environments', { projects: higher, role, caveats: describeUnmanaged(unmanaged) }),
       item('In base only', inBase),
@@ -225,6 +229,7 @@ function RemoveMember({ member, access }: { member: MemberRoles; access: Access 
   const changes = (base ? accessible : managed)
     .map((project) => ({ project, from: member.roles.get(project.id)?.role, to: undefined }))
     .filter(({ from }) => from);
+  // The removal also reaches the `hidden` environments, which the current user cannot open. It skips `untouched` ones.
   const hidden = base ? inaccessible : [];
   const untouched = base
     ? []

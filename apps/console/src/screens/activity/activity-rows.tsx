@@ -55,6 +55,7 @@ export function ActivityRows({ entries, isStale, configKey, isSingleProject, has
     access[projectIds.indexOf(projectId)]?.data?.permissions.includes('config.update') === true;
   const restartCandidates = findRestartCandidates(changes, { isSingleProject });
   const restarts = usePendingRestarts([...restartCandidates.values()].flat(), changes[0]?.at);
+  // A suspect is a change that may have caused an app's failure. This maps each less likely suspect's index to the app.
   const lessLikelyFailures = new Map(
     changes
       .filter(findFailedApp)

@@ -19,12 +19,15 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
   const note = rotation?.isUndo ? `The rotation of the secret ${rotation.name} was undone.` : change.note;
   const [isExpanded, expansion] = useDisclosure();
   const placeLabels = new Map(places.length > 1 ? places.map((place) => [place.projectId, fullNameOf(place)]) : []);
-  // A config whose values did not fit in the preview would look unchanged.
+  // A config whose values did not fit in the preview would look unchanged, so it is left out unless it is the first.
   const shownItems = items
     .filter(
       ({ changes, contentRemoved }, position) => position === 0 || !hasMore || changes.length > 0 || contentRemoved,
     )
     .slice(0, changesetId !== null && configs > maxListedConfigs ? 1 : undefined);
+  const hiddenConfigCount = configs - shownItems.length;
+  const remainder = hiddenConfigCount > 0 ? `and ${hiddenConfigCount} more` : 'and more changes';
+  const expandLabel = hiddenConfigCount > 0 ? `Show all ${configs} configs` : 'Show all changes';
   return (
     <>
       {title !== null && (
@@ -56,14 +59,10 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
       {(hasMore || items.length > shownItems.length) && (
         <div className="hint">
           {changesetId === null ? (
-            configs > shownItems.length ? (
-              `and ${configs - shownItems.length} more`
-            ) : (
-              'and more changes'
-            )
+            remainder
           ) : (
             <button type="button" className="link" aria-expanded={isExpanded} onClick={expansion.toggle}>
-              {isExpanded ? 'Show less' : `Show all ${configs > shownItems.length ? `${configs} configs` : 'changes'}`}
+              {isExpanded ? 'Show less' : expandLabel}
             </button>
           )}
         </div>

@@ -15,12 +15,13 @@ import { UserText } from '../../ui/user-text';
 type AuditRecord = ApiSchemas['AuditDto'];
 
 /** Whether the console can show what a record changed. It cannot once the project or schema has been deleted. */
-export const canShowChanges = ({ outcome, subject, versionBefore, versionAfter }: AuditRecord): boolean =>
-  outcome === 'applied' &&
-  (subject.type === 'changeset' ||
-    ((versionBefore ?? versionAfter) !== null &&
-      ((subject.type === 'config' && subject.projectName !== null) ||
-        (subject.type === 'schema' && subject.name !== null))));
+export function canShowChanges({ outcome, subject, versionBefore, versionAfter }: AuditRecord): boolean {
+  if (outcome !== 'applied') return false;
+  if (subject.type === 'changeset') return true;
+  if ((versionBefore ?? versionAfter) === null) return false;
+  if (subject.type === 'config') return subject.projectName !== null;
+  return subject.type === 'schema' && subject.name !== null;
+}
 
 /** Shows the values that a record changed. */
 export function RecordedChange({ record }: { record: AuditRecord }) {

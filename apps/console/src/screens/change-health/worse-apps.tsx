@@ -25,12 +25,12 @@ import './incidents.css';
 const maxListedApps = 3;
 const maxListedSuspects = 4;
 
-/** Unlike the ID of an incident, it stays the same when another app gets worse. */
+/** An incident's React key. Unlike `incident.id`, it stays the same when another app gets worse. */
 const keyOf = ({ change, apps }: Incident): string => `${change.index} ${apps[0].isUnexplained}`;
 
 /**
- * Shows one incident in full, and the others on a line each. A project's screens show only its own incidents, and those
- * after the user's changes.
+ * Shows a banner for each incident: a suspected change, with the apps that got worse after it. Only one is expanded.
+ * A project's screens show only the project's own incidents, and incidents in which a change by the user is a suspect.
  */
 export function WorseApps({ suspects }: { readonly suspects: readonly Activity[] }) {
   const { projectId } = useParams({ strict: false });
@@ -107,7 +107,7 @@ function suspectConfigsOf({ change, otherSuspects, apps }: Incident): readonly C
 
 interface IncidentDetailsProps {
   readonly incident: Incident;
-  /** Keeps it expanded, so that a more urgent incident does not close its dialogs. */
+  /** Called when a remedy is used. Keeps the incident expanded, so that a more urgent one cannot close its dialogs. */
   readonly onUse: () => void;
 }
 

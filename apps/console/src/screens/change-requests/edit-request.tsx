@@ -83,6 +83,10 @@ export function EditRequest({ request }: { readonly request: ChangeRequestDetail
   return <EditForm key={formKey} latest={request} onRestart={restart} />;
 }
 
+/**
+ * Another user can change three things under this form: the change request's content, the configs that it deletes, and
+ * its state. Each has a pin (see `usePinned`), which blocks saving until the user has acknowledged the change.
+ */
 function EditForm({ latest, onRestart }: { readonly latest: ChangeRequestDetail; readonly onRestart: () => void }) {
   const pin = { ...usePinned(latest), takeLatest: onRestart };
   const request = pin.record;
@@ -105,14 +109,14 @@ function EditForm({ latest, onRestart }: { readonly latest: ChangeRequestDetail;
   // Saving moves each deletion to its config's current version, which the change request's hash does not cover.
   const deletions = items.filter(({ operation }) => operation === 'delete');
   const deletionsPin = usePinned({ hash: deletions.map(({ currentVersion }) => currentVersion).join() });
-  // Nor does the hash cover a review.
+  // The hash does not cover an approval or rejection either. Both of these pins use a string of their own as the hash.
   const statePin = usePinned({ hash: latest.state });
   const isOutdated = pin.isOutdated || deletionsPin.isOutdated || statePin.isOutdated;
   const close = (): void => void navigate({ to: '.', search: {} });
   const save = useChange(
     (isConfirmed: boolean, header, query) => {
       const { changeItems, hasEdits } = buildItems();
-      // With other content it is no longer the server's undo plan, but an ordinary change.
+      // An undo whose content was edited is no longer the server's undo plan, but an ordinary change.
       const reverts = hasEdits ? null : request.reverts;
       const isStillConfirmed = request.confirm && !hasEdits;
       const options = {

@@ -31,11 +31,13 @@ export function RequestProblem({ request }: { request: ChangeRequestDetail }) {
       </Alert>
     );
   if (problem === null) return null;
-  const needsAction = isBehind || request.isPastExpiry || state === 'rejected' || state === 'failed';
+  const isRejectedOrFailed = state === 'rejected' || state === 'failed';
+  const needsAction = isBehind || request.isPastExpiry || isRejectedOrFailed;
+  const noticeColor = needsAction ? 'orange' : 'gray';
   return (
     <Alert
       py="xs"
-      color={state === 'rejected' || state === 'failed' ? 'red' : needsAction ? 'orange' : 'gray'}
+      color={isRejectedOrFailed ? 'red' : noticeColor}
       variant={needsAction ? 'light' : 'default'}
       icon={<Icon name={needsAction ? 'alert' : 'clock'} />}
       role="status"

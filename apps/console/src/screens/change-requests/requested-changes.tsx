@@ -34,6 +34,12 @@ const operationLabels: Readonly<Record<RequestedItem['operation'], string | unde
   update: undefined,
 };
 
+function headingFor(configCount: number, groupCount: number): string {
+  if (configCount <= 1) return 'Changes';
+  if (groupCount === 1 || groupCount === configCount) return `Changes to ${configCount} configs`;
+  return `${groupCount} different changes to ${configCount} configs`;
+}
+
 interface RequestedChangesProps {
   readonly items: readonly RequestedItem[];
   /** Whether the changes still wait to be published, so that conflicts and errors matter. */
@@ -50,16 +56,11 @@ export function RequestedChanges({ items: requested, isPending }: RequestedChang
     const items = effectiveChanges(all);
     return { items, groups: groupEqualChanges(items), unchanged: all.filter((item) => !items.includes(item)) };
   }, [requested, isPending]);
+  // The largest group comes last. If it has most of the configs, the other groups are marked as exceptions.
   const hasMajority = groups.some((group) => group.length > items.length / 2);
   return (
     <>
-      <Title order={2}>
-        {items.length <= 1
-          ? 'Changes'
-          : groups.length === 1 || groups.length === items.length
-            ? `Changes to ${items.length} configs`
-            : `${groups.length} different changes to ${items.length} configs`}
-      </Title>
+      <Title order={2}>{headingFor(items.length, groups.length)}</Title>
       {groups.map((group) => (
         <Changes
           key={`${idOf(group[0])} ${group.length}`}

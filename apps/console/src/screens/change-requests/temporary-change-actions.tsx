@@ -24,7 +24,10 @@ import { pinnedPreview } from '../../ui/use-pinned';
 const labels = { keep: 'Make permanent', extend: 'Extend', expire: 'Expire now' } as const;
 type Action = keyof typeof labels;
 
-/** The buttons of a running temporary change. */
+/**
+ * The buttons of a running temporary change. The change owns the values that its expiry would restore. Make permanent
+ * and Extend take those values over, by publishing a patch that sets them again.
+ */
 export function TemporaryChangeActions({ request, size }: { request: ChangeRequestDetail; size?: 'compact-sm' }) {
   const [action, setAction] = useState<Action>();
   const close = (): void => setAction(undefined);
@@ -75,7 +78,7 @@ async function buildTakeover({
 }
 
 /** Names what a patch cannot take over in one config. */
-function describeRest({ key, operation, owned, content }: RequestedItem): readonly string[] {
+function describeLeftovers({ key, operation, owned, content }: RequestedItem): readonly string[] {
   if (!owned) return [];
   if (operation === 'delete') return [`The deletion of ${key}`];
   const values = parseTextValue(content.text)
@@ -86,7 +89,7 @@ function describeRest({ key, operation, owned, content }: RequestedItem): readon
 
 async function planTakeover(requestId: string) {
   const { items } = await fetchRequest(requestId);
-  return { items: (await Promise.all(items.map(buildTakeover))).flat(), rest: items.flatMap(describeRest) };
+  return { items: (await Promise.all(items.map(buildTakeover))).flat(), leftovers: items.flatMap(describeLeftovers) };
 }
 
 /** Sets the values again, which takes them over from the temporary change: permanently, or until another time. */
@@ -97,7 +100,7 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
     queryKey: ['takeover', request.id],
     queryFn: () => planTakeover(request.id),
   });
-  const { items = [], rest = [] } = query.data ?? {};
+  const { items = [], leftovers = [] } = query.data ?? {};
   const extensionPrefix = 'Extend: ';
   const subject = request.title.slice(request.title.startsWith(extensionPrefix) ? extensionPrefix.length : 0);
   const title = (isExtension ? extensionPrefix : 'Make permanent: ') + subject;
@@ -122,7 +125,9 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
       <QueryView query={query}>
         {() =>
           items.length === 0 ? (
-            rest.length === 0 && <p>Later changes have replaced all of its values, so nothing is left to expire.</p>
+            leftovers.length === 0 && (
+              <p>Later changes have replaced all of its values, so nothing is left to expire.</p>
+            )
           ) : (
             <>
               <p>
@@ -142,9 +147,9 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
           )
         }
       </QueryView>
-      {rest.length > 0 && (
+      {leftovers.length > 0 && (
         <Alert color="orange" role="status" title={`This cannot be ${isExtension ? 'extended' : 'made permanent'}`}>
-          <TextList items={[...new Set(rest)]} />
+          <TextList items={[...new Set(leftovers)]} />
           Choose “{labels.expire}”, then repeat the change {isExtension ? 'with the new expiry' : 'without an expiry'}.
           Services read the original config in between.
         </Alert>
@@ -214,7 +219,7 @@ function Expire({ request, onClose }: DialogProps) {
         projectId={projectIds[0] ?? ''}
         label={labels.expire}
         scheduling="none"
-        // Within the undo window it needs no approval, which only the server can tell.
+        // An early expiry needs no approval within the undo window. Only the server can tell, so it is tried first.
         needsApproval={false}
         onPublish={expire.mutate}
         mutation={expire}

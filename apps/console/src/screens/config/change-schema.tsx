@@ -62,14 +62,11 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
     },
   });
   const incompleteReason = describeIncomplete(useSubject(editSession.document.incompleteFields));
-  const disabledReason =
-    schemaId === null
-      ? 'Select a schema'
-      : schemaId === current.schemaId
-        ? 'The config already uses this schema'
-        : current.version > base.version
-          ? 'Merge the newer version first'
-          : undefined;
+  const findDisabledReason = (): string | undefined => {
+    if (schemaId === null) return 'Select a schema';
+    if (schemaId === current.schemaId) return 'The config already uses this schema';
+    return current.version > base.version ? 'Merge the newer version first' : undefined;
+  };
   const isValidated = !validation.isLoading;
   return (
     <Dialog onClose={onClose} title={`Change the schema of ${current.key}`} size="lg">
@@ -111,7 +108,7 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
           label="Publish"
           onPublish={publish.mutate}
           mutation={publish}
-          disabledReason={incompleteReason ?? disabledReason}
+          disabledReason={incompleteReason ?? findDisabledReason()}
           disabled={validation.data?.length !== 0 || pin.isOutdated}
           isValidated={isValidated}
           changes={[{ projectId, operation: 'update', changesSchema: true }]}

@@ -61,6 +61,7 @@ export function EditBar({
       </div>
     );
   const isUnchanged = changes?.length === 0;
+  const changeCount = changes === undefined ? 'Invalid JSON' : formatCount(changes.length, 'change');
   // If there are no changes, the reason is shown in place of the change count.
   const showsReason = disabledReason !== undefined && !isUnchanged;
   return (
@@ -78,7 +79,7 @@ export function EditBar({
         </Tooltip>
       </Group>
       <span role="status" className="edit-bar-state" id={`${id}-state`}>
-        {changes === undefined ? 'Invalid JSON' : isUnchanged ? disabledReason : formatCount(changes.length, 'change')}
+        {isUnchanged ? disabledReason : changeCount}
         {errors.length > 0 && (
           <>
             {', '}

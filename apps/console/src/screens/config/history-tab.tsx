@@ -45,6 +45,7 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
   const list = useInfiniteQuery(revisionsQuery(projectId, key));
   const { data: changes } = useQuery(changeHealthQuery({ projectId, key, limit: 50 }));
+  const isEditable = editor && !editor.current.source && access?.permissions.includes('config.update');
   return (
     <Stack gap="xs">
       {from !== undefined && to !== undefined ? (
@@ -89,19 +90,16 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
                   {entry.version === editor?.current.version && <span className="tag">current</span>}
                   {entry.version !== editor?.current.version && entry.operation !== 'delete' && (
                     <Group gap="xs" justify="flex-end" className="version-actions">
-                      {editor &&
-                        !editor.current.source &&
-                        !entry.contentRemoved &&
-                        access?.permissions.includes('config.update') && (
-                          <Button
-                            size="compact-sm"
-                            variant="subtle"
-                            onClick={() => setRollbackTarget(entry.version)}
-                            aria-label={`Roll back to version ${entry.version}`}
-                          >
-                            Roll back
-                          </Button>
-                        )}
+                      {isEditable && !entry.contentRemoved && (
+                        <Button
+                          size="compact-sm"
+                          variant="subtle"
+                          onClick={() => setRollbackTarget(entry.version)}
+                          aria-label={`Roll back to version ${entry.version}`}
+                        >
+                          Roll back
+                        </Button>
+                      )}
                       {access?.isAdmin && !entry.source && entry.contentRemoved !== 'erased' && (
                         <Button
                           size="compact-sm"
@@ -166,6 +164,7 @@ function useVersionSelection({ projectId, key }: DraftKey) {
 function RevisionSummary({ revision: entry, before }: { revision: Revision; before: Revision | undefined }) {
   const changes = toPreviewChanges(entry.changes ?? []);
   const schemas = [before ? schemaOf(before) : null, schemaOf(entry)] as const;
+  // In a version without templates, a field named `$template` is plain data, and must not be shown as a template.
   const showsPlainData = (revision: Revision | undefined, side: 'before' | 'after'): boolean =>
     revision !== undefined &&
     !revision.hasTemplates &&

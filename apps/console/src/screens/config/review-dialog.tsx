@@ -32,10 +32,10 @@ function usePublish({ projectId, key }: ApiSchemas['ConfigDto'], editSession: Ed
       publishText({ projectId, key }, baseVersion, publication, setRetryReason),
     onSettled: () => setRetryReason(undefined),
     onSuccess: (published) => {
-      const currentSchema = editSession.base.get();
+      const previousVersion = editSession.base.get();
       editSession.markPublished(toBaseVersion(published));
       onDone();
-      notifyPublished(published, currentSchema);
+      notifyPublished(published, previousVersion);
     },
   });
   return { publish, retryReason };

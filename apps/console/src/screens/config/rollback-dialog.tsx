@@ -59,10 +59,10 @@ function Preview({ current: latest, editSession, targetRevision, onClose }: Prev
   const currentSchema = schemaOf(current);
   // A rollback to an earlier schema uses that schema's latest version.
   const pastSchema = { ...schemaOf(targetRevision), version: earlierSchema?.version ?? targetRevision.schemaVersion };
-  const includesSchema = access?.permissions.includes('config.rollback') ?? false;
+  const canRollBackSchema = access?.permissions.includes('config.rollback') ?? false;
   const changes = changesBetween(before.root, after.root);
-  const isIdentical = changes.length === 0 && !(includesSchema && isSchemaChanged(currentSchema, pastSchema));
-  const schemaId = includesSchema && currentSchema.id !== pastSchema.id ? pastSchema.id : null;
+  const isIdentical = changes.length === 0 && !(canRollBackSchema && isSchemaChanged(currentSchema, pastSchema));
+  const schemaId = canRollBackSchema && currentSchema.id !== pastSchema.id ? pastSchema.id : null;
   const publication = { text: after.text, note, ...(schemaId !== null && { schemaId }) };
   const request = buildPublishRequest(
     current,
@@ -70,10 +70,11 @@ function Preview({ current: latest, editSession, targetRevision, onClose }: Prev
     publication,
     `Roll back ${key} to version ${after.version}`,
   );
-  // A rollback item needs the admin role and keeps the schema. An update gets no warning about rotated secrets.
-  const isUpdate = !includesSchema || schemaId !== null;
+  // The dry run prefers a `rollback` item, because only that gets the server's warning about rotated secrets. Such an
+  // item needs the admin role and cannot change the schema, so the fallback is an update, with a local warning.
+  const isCheckedAsUpdate = !canRollBackSchema || schemaId !== null;
   const rollback = { operation: 'rollback', targetVersion: after.version, expectedVersion: current.version } as const;
-  const items = isUpdate ? request.items : [{ projectId, key, ...rollback }];
+  const items = isCheckedAsUpdate ? request.items : [{ projectId, key, ...rollback }];
   const dryRun = useRollbackDryRun(access && !isIdentical ? items : []);
   const publish = useAction({
     mutationFn: async (intent: WriteIntent) => {
@@ -85,7 +86,7 @@ function Preview({ current: latest, editSession, targetRevision, onClose }: Prev
   });
   return (
     <Stack>
-      {(isUpdate || isIdentical) && (
+      {(isCheckedAsUpdate || isIdentical) && (
         <RevisionSecretsWarning config={current} at={targetRevision.createdAt} text={after.text} />
       )}
       {isIdentical ? (
@@ -95,7 +96,7 @@ function Preview({ current: latest, editSession, targetRevision, onClose }: Prev
           <ChangeList
             configKey={key}
             changes={changes}
-            schemas={includesSchema ? [currentSchema, pastSchema] : undefined}
+            schemas={canRollBackSchema ? [currentSchema, pastSchema] : undefined}
           />
           <DiffView
             configKey={key}
@@ -106,7 +107,7 @@ function Preview({ current: latest, editSession, targetRevision, onClose }: Prev
           />
         </PlainDataContext>
       )}
-      {!includesSchema && currentSchema.id !== pastSchema.id && (
+      {!canRollBackSchema && currentSchema.id !== pastSchema.id && (
         <Text>
           This version used the schema <UserText>{pastSchema.name ?? '(deleted)'}</UserText>. Only administrators can
           roll back the schema, so the values are validated against the current one.
@@ -124,7 +125,7 @@ function Preview({ current: latest, editSession, targetRevision, onClose }: Prev
         isRecovery
         canRollOut
         rolloutKeys={[key]}
-        // Within the undo window it needs no stages, which only the server can tell.
+        // A rollback needs no stages within the undo window. Only the server can tell, so none are required up front.
         previewErrors={[]}
         onPublish={publish.mutate}
         mutation={publish}

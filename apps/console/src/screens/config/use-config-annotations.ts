@@ -26,6 +26,12 @@ const contentQuery = (projectId: string, key: string) =>
     },
   });
 
+function statusOf(content: object | null | undefined, isError: boolean | undefined): OtherEnvironment['status'] {
+  if (isError) return 'failed';
+  if (content === undefined) return 'loading';
+  return content === null ? 'missing' : 'loaded';
+}
+
 function useOtherEnvironments(projects: readonly Project[], key: string): readonly OtherEnvironment[] {
   // The combined result is plain data, so it keeps its identity until a value changes.
   const results = useQueries({
@@ -33,13 +39,7 @@ function useOtherEnvironments(projects: readonly Project[], key: string): readon
     combine: (queries) =>
       projects.map((project, index) => {
         const { data, isError } = queries[index] ?? {};
-        const status: OtherEnvironment['status'] = isError
-          ? 'failed'
-          : data
-            ? 'loaded'
-            : data === null
-              ? 'missing'
-              : 'loading';
+        const status = statusOf(data, isError);
         return { id: project.id, name: environmentNameOf(project), status, data: isError ? undefined : data };
       }),
   });
@@ -57,9 +57,11 @@ function useOtherEnvironments(projects: readonly Project[], key: string): readon
 function toFieldRequest(request: ChangeRequestDetail, { projectId, key }: Config): FieldRequest {
   const { id: requestId, title, isLive, rollout, state, publishAt, items } = request;
   const { owned, patch, changes = [] } = items.find((item) => item.projectId === projectId && item.key === key) ?? {};
+  // A running temporary change marks the values that its expiry restores, or the whole config if they are unlisted.
   if (isLive) return { projectId, requestId, title, kind: 'temporary', pointers: owned ? (owned.paths ?? ['']) : [] };
   const isScheduled = state === 'approved' && publishAt !== null && !request.isBehind;
-  const kind = rollout && isActive(rollout) ? 'rollout' : isScheduled ? 'scheduled' : 'request';
+  const waitingKind = isScheduled ? 'scheduled' : 'request';
+  const kind = rollout && isActive(rollout) ? 'rollout' : waitingKind;
   // A patch can set a value to what it is now, which is not among its changes.
   const patched = patch?.filter(({ op }) => op !== 'test').map(({ path }) => path) ?? [];
   return { projectId, requestId, title, kind, pointers: [...patched, ...changes.map(({ pointer }) => pointer)] };
@@ -72,7 +74,7 @@ function useFieldRequests(config: Config) {
     list.data?.filter(
       ({ isLive, isSuperseded, state }) => isLive || (!isSuperseded && state !== 'published' && state !== 'rejected'),
     ) ?? [];
-  // One temporary change can take values over from another without creating a version.
+  // One temporary change can take values over from another without creating a version, so `liveIds` is in the key.
   const liveIds = active.filter(({ isLive }) => isLive).map(({ id }) => id);
   return useQueries({
     queries: active.slice(0, maxMarkedRequests).map(({ id: requestId, hash, state, isBehind, rollout }) =>
@@ -102,7 +104,7 @@ function useFieldRequests(config: Config) {
   });
 }
 
-/** The paths that the table marks as behind base. The whole config is marked if they may not cover the change. */
+/** The fields that changed in base since the last promotion. Adds '', the whole config, if some may be missing. */
 const behindBaseQuery = ({ projectId, key, version, baseVersion }: Config, parentId: string | undefined) =>
   queryOptions({
     queryKey: ['project', projectId, 'behind base', key, version, baseVersion],
@@ -111,10 +113,14 @@ const behindBaseQuery = ({ projectId, key, version, baseVersion }: Config, paren
       const query = { key, environments: `${projectId},${parentId}`, fields: maxFieldsPerRow };
       const params = { path: { projectId }, query };
       const [row] = (await dataOf(api.GET('/v1/projects/{projectId}/values', { params, signal }))).items;
-      const mark = row?.cells[0]?.marks.findIndex(({ type }) => type === 'behind-base') ?? -1;
-      if (!row || mark < 0) return [];
-      const pointers = row.fields.filter(({ values }) => values[0]?.marks.includes(mark)).map(({ pointer }) => pointer);
-      return pointers.length > 0 && row.fields.length >= row.differingCount ? pointers : ['', ...pointers];
+      // A field refers to its cell's marks by index.
+      const markIndex = row?.cells[0]?.marks.findIndex(({ type }) => type === 'behind-base') ?? -1;
+      if (!row || markIndex < 0) return [];
+      const pointers = row.fields
+        .filter(({ values }) => values[0]?.marks.includes(markIndex))
+        .map(({ pointer }) => pointer);
+      const isComplete = pointers.length > 0 && row.fields.length >= row.differingCount;
+      return isComplete ? pointers : ['', ...pointers];
     },
   });
 

@@ -61,7 +61,8 @@ const describeDrafts = (drafts: readonly Draft[]): string =>
 const projectsOf = (family: ProjectFamily, drafts: readonly Draft[]) =>
   family.accessible.filter(({ id }) => drafts.some(({ projectId }) => projectId === id));
 
-const locate = (family: ProjectFamily, drafts: readonly Draft[]): string =>
+/** Returns the end of a sentence, such as ` in staging, production`. */
+const describeEnvironments = (family: ProjectFamily, drafts: readonly Draft[]): string =>
   family.hasEnvironments ? ` in ${projectsOf(family, drafts).map(environmentNameOf).join(', ')}` : '';
 
 const toItem = ({ projectId, key, baseVersion, text }: Draft) => ({
@@ -78,12 +79,13 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
   const reviews = useDraftReviews(drafts);
   const selectedDrafts = drafts.filter((draft, index) => !excludedIds.has(draftIdOf(draft)) && reviews[index]?.isReady);
   const targets = projectsOf(family, selectedDrafts);
-  const approvals = useQueries({ queries: targets.map(({ id }) => projectProtectionQuery(id)) }).map(
+  const approvalCounts = useQueries({ queries: targets.map(({ id }) => projectProtectionQuery(id)) }).map(
     ({ data }) => data?.approvals ?? 0,
   );
   const dryRun = useDryRun(selectedDrafts.map(toItem));
   const { previews } = dryRun;
   useEffect(() => {
+    // An error with `currentVersion` is a version conflict.
     for (const item of previews) if (item.errors.some(({ currentVersion }) => currentVersion)) refetchConfig(item);
   }, [previews]);
   const stageErrorsIn = (projectId: string) =>
@@ -92,9 +94,16 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
       .filter(({ keyword }) => keyword === 'stages-required');
   /** An environment that requires a rollout, and so cannot share a changeset with the other selected ones. */
   const separateTarget = targets.length > 1 ? targets.findLast(({ id }) => stageErrorsIn(id).length > 0) : undefined;
-  const strictest = separateTarget ?? targets[approvals.lastIndexOf(Math.max(...approvals))] ?? family.current;
+  const targetWithMostApprovals = targets[approvalCounts.lastIndexOf(Math.max(...approvalCounts))];
+  /** The footer follows the protection settings of this one environment. */
+  const strictest = separateTarget ?? targetWithMostApprovals ?? family.current;
+  const isPartlyProtected = approvalCounts.includes(0) && approvalCounts.some(Boolean);
   const changeset = useChangeset(family, selectedDrafts);
   const { title, setTitle, defaultTitle, note, setNote, publish, buildRequest, finish } = changeset;
+  const findDisabledReason = (): string | undefined => {
+    if (selectedDrafts.length === 0) return 'Select at least one config';
+    return previews.some(wouldBeRejected) ? 'Fix or deselect the rejected drafts' : undefined;
+  };
   const toggle = (id: string): void => {
     const next = new Set(excludedIds);
     if (!next.delete(id)) next.add(id);
@@ -120,7 +129,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
             or deselect them to publish the others.
           </Text>
         )}
-        {!separateTarget && approvals.includes(0) && approvals.some(Boolean) && (
+        {!separateTarget && isPartlyProtected && (
           <Text c="dimmed">
             <UserText>{environmentNameOf(strictest)}</UserText> is protected, so all selected drafts wait for approval
             together. Deselect its drafts to publish the others now.
@@ -155,13 +164,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
           onPublish={(intent) => publish.mutate({ submittedDrafts: selectedDrafts, intent })}
           mutation={publish}
           onOutdated={() => drafts.forEach(refetchConfig)}
-          disabledReason={
-            selectedDrafts.length === 0
-              ? 'Select at least one config'
-              : previews.some(wouldBeRejected)
-                ? 'Fix or deselect the rejected drafts'
-                : undefined
-          }
+          disabledReason={findDisabledReason()}
           buildRequest={buildRequest}
           onRequested={() => finish(selectedDrafts)}
         />
@@ -173,7 +176,9 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
 function useChangeset(family: ProjectFamily, selectedDrafts: readonly Draft[]) {
   const [title, setTitle] = useState('');
   const [note, setNote] = useState('');
-  const defaultTitle = truncateTitle(`Update ${describeDrafts(selectedDrafts)}${locate(family, selectedDrafts)}`);
+  const defaultTitle = truncateTitle(
+    `Update ${describeDrafts(selectedDrafts)}${describeEnvironments(family, selectedDrafts)}`,
+  );
   const buildChangeset = (submittedDrafts: readonly Draft[]) => ({
     title: title.trim() || defaultTitle,
     ...(note && { note }),
@@ -202,7 +207,8 @@ function useChangeset(family: ProjectFamily, selectedDrafts: readonly Draft[]) {
         finish(submittedDrafts);
         const isOnlyBase =
           family.hasEnvironments && submittedDrafts.every(({ projectId }) => projectId === family.parent?.id);
-        const subject = `${describeDrafts(submittedDrafts)}${locate(family, submittedDrafts)}`;
+        const subject = `${describeDrafts(submittedDrafts)}${describeEnvironments(family, submittedDrafts)}`;
+        // The response type also covers a dry run, which has `valid` and no ID.
         const ids = 'valid' in result ? [] : [result.id];
         reportPublished(
           `Published ${subject}.${isOnlyBase ? ' Not promoted to any environment yet.' : ''}`,
@@ -255,7 +261,7 @@ function DraftRow({ family, review, previews, isSelected, onToggle }: DraftRowPr
     <Stack gap={4}>
       <Group gap="sm">
         <Checkbox
-          aria-label={`Publish ${key}${locate(family, [draft])}`}
+          aria-label={`Publish ${key}${describeEnvironments(family, [draft])}`}
           checked={isSelected}
           disabled={!isReady}
           onChange={onToggle}
@@ -265,7 +271,7 @@ function DraftRow({ family, review, previews, isSelected, onToggle }: DraftRowPr
         <ConfirmButton
           ml="auto"
           label="Discard"
-          target={`${key}${locate(family, [draft])}`}
+          target={`${key}${describeEnvironments(family, [draft])}`}
           message="Your unpublished edits will be lost."
           onConfirm={() => deleteDraft(draft)}
         />

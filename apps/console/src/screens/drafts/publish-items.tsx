@@ -43,7 +43,7 @@ import { pinnedPreview } from '../../ui/use-pinned';
 type Item = ApiSchemas['DryRunItemDto'];
 type ConfigRef = Pick<Item, 'projectId' | 'key'>;
 
-/** Changes proposed by the server, each with a dry-run preview. */
+/** The changes that the server proposes for an undo, a rollback or a replacement, each with a dry-run preview. */
 export type Proposal = ApiSchemas['ProposedChangesDto'] &
   Partial<Pick<UndoPlan, 'reverts' | 'leftAlone' | 'newOverrides'>> &
   Pick<ApiSchemas['ProposedReplacementDto'], 'warnings'> &
@@ -178,6 +178,10 @@ interface ItemSelectionProps extends PublishOptions {
   readonly onOutdated: () => void;
 }
 
+/**
+ * Publishes the selected items as one changeset per batch. If they span several projects and some of those require
+ * stages, they are split into separate change requests instead, except in an undo.
+ */
 function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps) {
   const { items, preview: previews, reverts, leftAlone, patches, warnings = [], batches = [items] } = proposal;
   const { title, submitLabel, isInitiallySelected, onClose } = options;
@@ -189,6 +193,7 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
   const selectedBatches = batches
     .map((batch) => batch.filter((item) => selectedIds.has(idOf(item))))
     .filter((batch) => batch.length > 0);
+  // Only an undo plan has `leftAlone`, the parts of the change that it does not reverse.
   const isUndo = leftAlone !== undefined;
   // The footer handles the stages of a single project.
   const stagedIds = affectedProjectIds.length > 1 ? findStagedProjects(selectedItems) : [];
@@ -222,6 +227,10 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
     onClose();
     if (isSplit) notifyWarning('Not live yet. Publish or start each one under Change requests.');
   };
+  const findDisabledReason = (): string | undefined => {
+    if (selectableItems.length === 0) return 'None of these configs can be changed';
+    return selectedItems.length === 0 ? 'Select at least one config' : undefined;
+  };
   const selectedCount = formatCount(selectedItems.length, isUndo ? 'change' : 'config');
   return (
     <>
@@ -252,13 +261,7 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
         isRecovery={isUndo || proposal.isRollback}
         stagesNotice={stagedIds.length > 0 ? <StagedProjects projectIds={stagedIds} isSplit={isSplit} /> : undefined}
         previewErrors={selectedItems.flatMap(({ errors }) => errors)}
-        disabledReason={
-          selectableItems.length === 0
-            ? 'None of these configs can be changed'
-            : selectedItems.length === 0
-              ? 'Select at least one config'
-              : undefined
-        }
+        disabledReason={findDisabledReason()}
         disabled={selectedItems.length === 0}
         changes={selectedItems}
         buildRequest={buildRequests}

@@ -24,7 +24,8 @@ const upcomingEvents = (requests: readonly ChangeRequest[]) =>
     .flatMap((request) => {
       const { isLive, until, publishAt, state, rollout } = request;
       const isPending = ['open', 'approved', 'failed'].includes(state) && !rollout;
-      const time = isLive ? until : isPending ? publishAt : null;
+      const startTime = isPending ? publishAt : null;
+      const time = isLive ? until : startTime;
       return time === null ? [] : [{ request, time, label: labelOf(request) }];
     })
     .sort((a, b) => Date.parse(a.time) - Date.parse(b.time));
@@ -81,7 +82,8 @@ export function PendingWork() {
   const waiting = useQuery(waitingChangeRequestsQuery());
   const { active, unfinished, requests, rollouts } = useCurrentWork();
   const reviews = waiting.data?.filter(({ actions }) => actions.includes('approve')) ?? [];
-  const own =
+  // `isSeen` is false only for an unacknowledged emergency. Emergencies, reviews and rollouts have their own lists.
+  const ownChanges =
     waiting.data?.filter(
       ({ id, actions, isSeen }) =>
         isSeen && !actions.includes('approve') && !rollouts.some(({ requestId }) => requestId === id),
@@ -118,7 +120,7 @@ export function PendingWork() {
       />
       <WaitingLinks />
       <WorkList title="Rollouts" rows={rollouts.map(toRolloutRow)} />
-      <WorkList title="Your changes that need action" rows={own.map(toRequestRow)} />
+      <WorkList title="Your changes that need action" rows={ownChanges.map(toRequestRow)} />
       <WorkList title="Scheduled and expiring" rows={upcoming} />
     </div>
   );

@@ -67,7 +67,10 @@ async function needsBuiltInSchema(projectId: string, { current }: ProjectFamily)
   return (await queryClient.fetchQuery(delegationQuery(projectId))).editorsCreateConfigs;
 }
 
-/** An existing config keeps its schema. A new one uses the schema PROJECT.KEY, which is inferred if it is missing. */
+/**
+ * Builds one config's entry. An existing config keeps its schema. A new one uses the schema PROJECT.KEY, which is
+ * inferred and returned as `newSchema` if it is missing. `typingSchemaId` is set if a schema decided the values' types.
+ */
 async function toEntry(file: ImportedFile, projectId: string, key: string, family: ProjectFamily) {
   const { inferSchemaOf, inferValuesOf, typeValues } = await import('./read-file');
   const current = await findConfig(projectId, key);
@@ -83,7 +86,10 @@ async function toEntry(file: ImportedFile, projectId: string, key: string, famil
   }
   const { name } = await queryClient.fetchQuery(schemaQuery(schemaId));
   if (file.isUntyped)
-    return { entry: entryOf(name, await typeValues(file.json, checkAgainstSchema(schemaId), currentJson)), schemaId };
+    return {
+      entry: entryOf(name, await typeValues(file.json, checkAgainstSchema(schemaId), currentJson)),
+      typingSchemaId: schemaId,
+    };
   // As plain text, the placeholders of a template would reach services unresolved.
   const staysTemplate = file.json.startsWith('"') && parseTextValue(currentJson)?.isTemplate;
   return { entry: entryOf(name, staysTemplate ? `{"$template":${file.json}}` : file.json) };
@@ -107,10 +113,10 @@ export async function toProjectFile(
     }
     if (!key) throw new Error(`Enter a key for ${file.name}.`);
     if (configs.has(key)) throw new Error(`Several files have the key ${key}. Give ${file.name} another key.`);
-    const { entry, newSchema, schemaId } = await toEntry(content, projectId, key, family);
+    const { entry, newSchema, typingSchemaId } = await toEntry(content, projectId, key, family);
     configs.set(key, entry);
     if (newSchema) schemas.set(entry.schema, newSchema);
-    if (schemaId) typedFiles.push({ file: content, config: { key, schemaId } });
+    if (typingSchemaId) typedFiles.push({ file: content, config: { key, schemaId: typingSchemaId } });
     warnings.push(...content.warnings);
   }
   return {

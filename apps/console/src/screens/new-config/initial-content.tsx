@@ -56,11 +56,13 @@ function ContentEditor({
 }: InitialContentProps & { readonly bundle: SchemaBundle }) {
   const { document } = editSession;
   const [initial] = useState(() => {
-    const kind = !acceptsAnything(bundle) ? undefined : formatOfFileName(configKey) === 'text' ? 'string' : 'object';
+    const kindByKey = formatOfFileName(configKey) === 'text' ? 'string' : 'object';
+    const kind = acceptsAnything(bundle) ? kindByKey : undefined;
     const content = new JsonText(initialValue(compileBundle(bundle), { kind, isForm: true }));
     return toBaseVersion({ version: 0, content });
   });
   useLayoutEffect(() => {
+    // The schema's initial value becomes the base version. It replaces the text only if the user has made no edits.
     if (editSession.changes()?.length === 0) editSession.fastForward(initial);
     else editSession.base.set(initial);
   }, [editSession, initial]);

@@ -32,6 +32,7 @@ const pageSize = 50;
 
 /** One config in the promotion dialog, with a checkbox for each field that differs and one for the whole config. */
 export function ConfigDifference({ scope, difference, choice, preview, onChange, ...props }: ConfigDifferenceProps) {
+  // `left` is the config in the target, `right` the one in the source, and `item` the effect of promoting all of it.
   const { key, left, right, item, unmerged, isPlainData = false, fields = [], omittedFields, shared } = difference;
   const [from, to] = [environmentNameOf(scope.source), environmentNameOf(scope.target)];
   const [showsOverrides, setShowsOverrides] = useState(false);
@@ -39,6 +40,13 @@ export function ConfigDifference({ scope, difference, choice, preview, onChange,
   const isOnlyInSource = scope.canReadBase && scope.source.parentId !== null && !left && right && !right.baseVersion;
   const overrides = fields.filter(({ isLeftOverride, isRightOverride }) => isLeftOverride || isRightOverride);
   const isMergedText = isWhole && fields[0]?.pointer === '' && Boolean(preview?.changes.length);
+  const wholeDescription = (): string | false => {
+    if (isOnlyInSource) return `Exists only in ${from}, so it is added to base too`;
+    if (isMergedText) return false;
+    if (isWhole && unmerged && preview) return `Keeps the text of ${to}, and marks it as up to date`;
+    return describeWhole(difference, scope);
+  };
+  /** A `fields` choice lists the fields to copy to the target, and a `whole` choice the overrides to move into base. */
   const checkboxProps = (type: Choice['type'], pointer: string) => {
     const current = choice?.type === type ? choice.pointers : [];
     const checked = current.includes(pointer);
@@ -81,14 +89,7 @@ export function ConfigDifference({ scope, difference, choice, preview, onChange,
         <Heading scope={scope} difference={difference} />
         <Checkbox
           label={<>Whole config {difference.isOlder && olderBadge}</>}
-          description={
-            isOnlyInSource
-              ? `Exists only in ${from}, so it is added to base too`
-              : !isMergedText &&
-                (isWhole && unmerged && preview
-                  ? `Keeps the text of ${to}, and marks it as up to date`
-                  : describeWhole(difference, scope))
-          }
+          description={wholeDescription()}
           disabled={!item && !unmerged && !isOnlyInSource}
           checked={isWhole}
           onChange={() => onChange(isWhole ? undefined : { type: 'whole', pointers: isOnlyInSource ? [''] : [] })}

@@ -143,6 +143,7 @@ export function PromotionForm(props: PromotionFormProps) {
   );
 }
 
+/** Whole configs are sent as a `promotion`, and single fields as the `items` of a changeset. They cannot be mixed. */
 function usePublishPromotion(props: PromotionFormProps, plan: ReturnType<typeof usePromotion>, note: string) {
   const { target } = props.scope;
   const { items, promotion, subject, dryRun } = plan;

@@ -93,7 +93,7 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
   const approvers = values.approvers.map((line) => toApprover(line.trim())).filter((approver) => approver !== '');
   const requested = { ...values, undoHours: Number(values.undoHours), approvers };
   const { approverTeams } = current;
-  // An environment, and a protection that is new, get every field.
+  // This project's existing protection gets only the edited fields. A new protection and each environment get them all.
   const changesIn = (id: string): Partial<Protection> =>
     id === projectId && current.approvals > 0 ? pickEdited(form, requested) : { ...requested, approverTeams };
   const isUnchanged =

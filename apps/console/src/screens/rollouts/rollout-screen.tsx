@@ -48,10 +48,11 @@ export function RolloutScreen() {
 
 function RolloutView({ rollout }: { readonly rollout: Rollout }) {
   const { requestId, projectId, title, state, earlierReason, owner, ignore = [] } = rollout;
-  // Only the members of a consumer get `owner`. They can see neither the change request nor its project.
-  const isMember = owner === undefined;
-  const { data: request } = useQuery({ ...changeRequestQuery(requestId), enabled: isMember });
-  // After an edit, the change request no longer contains what was rolled out.
+  // The server sets `owner` only for a user who has no role in the rollout's project, but one in a project that links
+  // its shared config. Such a user can see neither the change request nor its project.
+  const hasProjectRole = owner === undefined;
+  const { data: request } = useQuery({ ...changeRequestQuery(requestId), enabled: hasProjectRole });
+  // After an edit, the change request no longer contains what was rolled out, and has no `rollout`.
   const items = request && (request.rollout || state === 'finished') ? request.items : [];
   const [worstApp, ...otherApps] = listRolloutApps(rollout, useFailingApps(rollout));
   return (
@@ -60,7 +61,7 @@ function RolloutView({ rollout }: { readonly rollout: Rollout }) {
       isUserText
       back={
         <BackLink
-          to={isMember ? '/projects/$projectId/requests/rollouts' : '/requests/rollouts'}
+          to={hasProjectRole ? '/projects/$projectId/requests/rollouts' : '/requests/rollouts'}
           params={{ projectId }}
           label="Rollouts"
         />
@@ -72,11 +73,11 @@ function RolloutView({ rollout }: { readonly rollout: Rollout }) {
             <RolloutProject rollout={rollout} />
           </span>
           <RolloutByline rollout={rollout} />
-          {isMember && <RequestLink projectId={projectId} requestId={requestId} label="View change request" />}
+          {hasProjectRole && <RequestLink projectId={projectId} requestId={requestId} label="View change request" />}
         </div>
       }
     >
-      {!isMember && (
+      {!hasProjectRole && (
         <p className="hint">
           This rollout changes a shared config. You see only your own apps, and only the owner’s editors can control it.
         </p>
@@ -102,18 +103,27 @@ function RolloutView({ rollout }: { readonly rollout: Rollout }) {
           <Timeline entries={rolloutEntries(rollout)} />
         </div>
       </div>
-      {isMember && <RolloutActions rollout={rollout} request={request} />}
+      {hasProjectRole && <RolloutActions rollout={rollout} request={request} />}
     </Screen>
   );
 }
 
-type Status = 'passed' | 'current' | 'paused' | 'halted' | 'upcoming' | 'skipped';
+type StageStatus = 'passed' | 'current' | 'paused' | 'halted' | 'upcoming' | 'skipped';
 
-function statusOf({ state, stage, reason }: Rollout, number: number): Status {
-  if (number < stage) return 'passed';
-  if (state === 'finished') return reason === null ? 'passed' : 'skipped';
-  if (number > stage) return 'upcoming';
+/** Stage numbers start at 1. */
+function statusOf({ state, stage: currentNumber, reason }: Rollout, stageNumber: number): StageStatus {
+  if (stageNumber < currentNumber) return 'passed';
+  if (state === 'finished') {
+    const wasFinishedEarly = reason !== null;
+    return wasFinishedEarly ? 'skipped' : 'passed';
+  }
+  if (stageNumber > currentNumber) return 'upcoming';
   return state === 'running' ? 'current' : state;
+}
+
+function describeStatus(status: StageStatus, remainingSeconds: number): string {
+  if (status === 'current') return formatRemaining(remainingSeconds);
+  return status === 'upcoming' ? 'not started' : status;
 }
 
 function formatRemaining(seconds: number): string {
@@ -122,7 +132,7 @@ function formatRemaining(seconds: number): string {
   return seconds < 7_200 ? `${Math.ceil(seconds / 60)} min left` : `${Math.ceil(seconds / 3_600)} h left`;
 }
 
-/** The stages from left to right. The current one has a bar for its time, which alone does not pass it. */
+/** The stages from left to right. A bar shows the elapsed time, but a stage also needs evidence to pass. */
 function StageProgress({ rollout }: { readonly rollout: Rollout }) {
   const [now, setNow] = useState(Date.now);
   useInterval(() => setNow(Date.now()), 1_000, { autoInvoke: true });
@@ -134,7 +144,8 @@ function StageProgress({ rollout }: { readonly rollout: Rollout }) {
         const isCurrent = index + 1 === rollout.stage;
         // The browser's clock may differ from the leader's.
         const remaining = Math.min(seconds, (Date.parse(rollout.stageEndsAt) - end) / 1_000);
-        const share = status === 'passed' ? 1 : isCurrent ? Math.min(1, 1 - remaining / seconds) : 0;
+        const elapsedShare = isCurrent ? Math.min(1, 1 - remaining / seconds) : 0;
+        const filledShare = status === 'passed' ? 1 : elapsedShare;
         return (
           <li
             key={percent}
@@ -142,7 +153,7 @@ function StageProgress({ rollout }: { readonly rollout: Rollout }) {
             aria-current={isCurrent && rollout.endedAt === null ? 'step' : undefined}
           >
             <span className="stage-bar">
-              <span style={{ width: `${share * 100}%` }} />
+              <span style={{ width: `${filledShare * 100}%` }} />
             </span>
             <span>
               <b>{percent}%</b> <span className="hint">for {formatDuration(seconds)}</span>
@@ -150,7 +161,7 @@ function StageProgress({ rollout }: { readonly rollout: Rollout }) {
             <span className="stage-status">
               {status === 'passed' && <Icon name="check" size={14} />}
               {status === 'halted' && <Icon name="remove" size={14} />}
-              {status === 'current' ? formatRemaining(remaining) : status === 'upcoming' ? 'not started' : status}
+              {describeStatus(status, remaining)}
             </span>
           </li>
         );

@@ -49,6 +49,7 @@ function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headli
         'Halt unless this change is the fix. An outage can hide harm from the change. If the failures began with the rollout, the change may have caused them.',
     };
   const hasInconclusiveFailure = waitingCause === 'finding';
+  // A holder is an instance that runs with the change.
   const hasLostAllHolders = waitingCause === 'no-holder';
   if (hasInconclusiveFailure || hasLostAllHolders)
     return { color: 'orange', title: 'The change is under suspicion', advice };
@@ -136,7 +137,8 @@ function Halted({ rollout }: VerdictProps) {
 
 function StagesOutcome({ rollout: { unstaged, reason, events } }: VerdictProps) {
   if (unstaged) return 'No instance could take part, so it was published without stages.';
-  if (reason === null) return 'All stages passed.';
+  const wasFinishedEarly = reason !== null;
+  if (!wasFinishedEarly) return 'All stages passed.';
   const { actorId, actorName = null } = events.at(-1) ?? {};
   return (
     <>

@@ -15,30 +15,33 @@ import { type DraftLookup, type RowDrafts, useRowDrafts } from './use-row-drafts
 import { ValueMarks } from './value-marks';
 import { QueryError } from '../../ui/query-view';
 
-const previewFields = 2;
+const previewFieldCount = 2;
 
 const isSingleValue = ({ fields }: ValueRow): boolean => fields[0]?.pointer === '';
+const firstPositionWithConfig = ({ cells }: ValueRow): number => cells.findIndex(({ version }) => version !== null);
 
 /** A config's row and, if it is open, a row for each field. Memoized, because there can be thousands. */
 export const ConfigRows = memo(({ row, drafts }: { row: ValueRow; drafts: readonly Draft[] }) => {
   const { projectId, isDiffering, columns } = useTable();
   const { key, folder, cells, fieldCount, differingCount } = row;
-  const [choice, setChoice] = useState<boolean>();
+  /** Undefined until the user opens or closes the row. Until then, a comparison opens the rows that differ. */
+  const [isOpenByUser, setIsOpenByUser] = useState<boolean>();
   const canOpen = fieldCount > 0 && !isSingleValue(row);
-  const isOpen = canOpen && (choice ?? (isDiffering && differingCount > 0));
+  const isOpen = canOpen && (isOpenByUser ?? (isDiffering && differingCount > 0));
   const rowDrafts = useRowDrafts(drafts);
   const isMissingHere = cells[columns.findIndex(({ id }) => id === projectId)]?.version === null;
-  const linkedId = (isMissingHere && columns[cells.findIndex(({ version }) => version !== null)]?.id) || projectId;
-  const shown = (isOpen ? [] : row.fields)
-    .filter(({ pointer }, index) => index < previewFields || columns.some(({ id }) => rowDrafts.get(id)?.(pointer)))
+  const linkedId = (isMissingHere && columns[firstPositionWithConfig(row)]?.id) || projectId;
+  // A closed row previews its first fields, and every field that a draft changes.
+  const previewed = (isOpen ? [] : row.fields)
+    .filter(({ pointer }, index) => index < previewFieldCount || columns.some(({ id }) => rowDrafts.get(id)?.(pointer)))
     .toSorted((a, b) => a.position - b.position);
-  const hasNames = canOpen && shown.length > 0;
+  const hasNames = canOpen && previewed.length > 0;
   return (
     <tbody data-open={isOpen || undefined} data-nested={folder && true}>
       <tr
         className="values-config"
         data-names={hasNames || undefined}
-        style={{ '--lines': shown.length + 1, '--key-length': key.length } as CSSProperties}
+        style={{ '--lines': previewed.length + 1, '--key-length': key.length } as CSSProperties}
       >
         <th scope="row">
           {canOpen ? (
@@ -47,7 +50,7 @@ export const ConfigRows = memo(({ row, drafts }: { row: ValueRow; drafts: readon
               className="values-toggle"
               aria-label={`Fields of ${key}`}
               aria-expanded={isOpen}
-              onClick={() => setChoice(!isOpen)}
+              onClick={() => setIsOpenByUser(!isOpen)}
             >
               <Icon name="down" size={14} />
             </button>
@@ -60,15 +63,20 @@ export const ConfigRows = memo(({ row, drafts }: { row: ValueRow; drafts: readon
             </Link>
             <small>{summarize(row, canOpen && !isDiffering)}</small>
           </span>
-          {hasNames && shown.map((field) => <FieldName key={field.pointer} field={field} />)}
+          {hasNames && previewed.map((field) => <FieldName key={field.pointer} field={field} />)}
         </th>
         {columns.map((column, position) => (
-          <ConfigCell key={column.id} {...{ row, column, position, shown }} draft={rowDrafts.get(column.id)} />
+          <ConfigCell key={column.id} {...{ row, column, position, previewed }} draft={rowDrafts.get(column.id)} />
         ))}
       </tr>
       <RestartRow configKey={key} />
       {isOpen && (
-        <FieldRows row={row} drafts={rowDrafts} loadsAll={choice === true} onLoadAll={() => setChoice(true)} />
+        <FieldRows
+          row={row}
+          drafts={rowDrafts}
+          loadsAll={isOpenByUser === true}
+          onLoadAll={() => setIsOpenByUser(true)}
+        />
       )}
     </tbody>
   );
@@ -109,24 +117,24 @@ interface CellProps extends CellAddress {
 
 interface ConfigCellProps extends CellProps {
   /** The fields that a closed row previews. */
-  readonly shown: readonly ValueField[];
+  readonly previewed: readonly ValueField[];
 }
 
-/** Marks that none of the previewed fields has get a line of their own. */
-function PreviewCell({ draft, shown, ...address }: ConfigCellProps) {
+/** A cell of a closed row. One extra line shows the marks and edits that belong to none of the previewed fields. */
+function PreviewCell({ draft, previewed, ...address }: ConfigCellProps) {
   const { row, column, position } = address;
-  const shownMarks = shown.flatMap(({ values }) => values[position]?.marks ?? []);
-  const otherMarks = row.cells[position]?.marks.filter((_mark, index) => !shownMarks.includes(index)) ?? [];
-  const hasOtherEdits = draft !== undefined && !shown.some(({ pointer }) => draft(pointer));
+  const previewedMarkIndexes = previewed.flatMap(({ values }) => values[position]?.marks ?? []);
+  const otherMarks = row.cells[position]?.marks.filter((_mark, index) => !previewedMarkIndexes.includes(index)) ?? [];
+  const hasOtherEdits = draft !== undefined && !previewed.some(({ pointer }) => draft(pointer));
   return (
     <td>
       <div className="cell-content">
-        {shown.map((field) => (
+        {previewed.map((field) => (
           <ValueLine key={field.pointer} {...address} field={field} draft={draft} showsName />
         ))}
         {(otherMarks.length > 0 || hasOtherEdits) && (
           <div className="cell-others">
-            {shown.length < row.fieldCount ? 'other fields' : 'config'}
+            {previewed.length < row.fieldCount ? 'other fields' : 'config'}
             <ValueMarks projectId={column.id} marks={otherMarks} isDraft={hasOtherEdits} />
           </div>
         )}
@@ -136,10 +144,10 @@ function PreviewCell({ draft, shown, ...address }: ConfigCellProps) {
   );
 }
 
-function ConfigCell({ draft, shown, ...address }: ConfigCellProps) {
+function ConfigCell({ draft, previewed, ...address }: ConfigCellProps) {
   const { row, column, position } = address;
   const { version = null, schemaName, marks = [] } = row.cells[position] ?? {};
-  if (version !== null && shown.length > 0) return <PreviewCell {...address} shown={shown} draft={draft} />;
+  if (version !== null && previewed.length > 0) return <PreviewCell {...address} previewed={previewed} draft={draft} />;
   return (
     <td>
       <div className="cell-content">
@@ -171,7 +179,8 @@ function ValueLine({
   const marks =
     row.cells[position]?.marks.filter((_mark, index) => field.values[position]?.marks.includes(index)) ?? [];
   const edited = draft?.(field.pointer);
-  const reference = field.values[row.cells.findIndex(({ version }) => version !== null)];
+  // Equal values have the same `variant`.
+  const reference = field.values[firstPositionWithConfig(row)];
   return (
     <div>
       {showsName && field.pointer !== '' && <FieldName field={field} />}
@@ -208,6 +217,16 @@ function FieldRows({ row: listed, drafts, loadsAll, onLoadAll }: FieldRowsProps)
   const all = useQuery({ ...allFieldsQuery(projectId, filter, listed), enabled, placeholderData: keepPreviousData });
   const row = (enabled && all.data?.items[0]) || listed;
   const omitted = row.fieldCount - row.fields.length;
+  const renderOmitted = () => {
+    if (all.error) return <QueryError query={all} />;
+    if (!loadsAll)
+      return (
+        <button type="button" onClick={onLoadAll}>
+          Show {omitted} more
+        </button>
+      );
+    return all.isPending ? `Loading ${omitted} more…` : `${omitted} more not shown. Open the config to see all fields.`;
+  };
   return (
     <>
       {row.fields
@@ -225,19 +244,7 @@ function FieldRows({ row: listed, drafts, loadsAll, onLoadAll }: FieldRowsProps)
         ))}
       {omitted > 0 && (
         <tr className="values-omitted">
-          <td colSpan={columns.length + 1}>
-            {all.error ? (
-              <QueryError query={all} />
-            ) : !loadsAll ? (
-              <button type="button" onClick={onLoadAll}>
-                Show {omitted} more
-              </button>
-            ) : all.isPending ? (
-              `Loading ${omitted} more…`
-            ) : (
-              `${omitted} more not shown. Open the config to see all fields.`
-            )}
-          </td>
+          <td colSpan={columns.length + 1}>{renderOmitted()}</td>
         </tr>
       )}
     </>

@@ -158,7 +158,7 @@ function CreateHint({ projectId }: { projectId: string }) {
   );
 }
 
-/** The columns in the URL or, by default, the current one and as many of the last stages as fit. */
+/** The columns in the URL or, by default, the current environment and as many of the last in promotion order as fit. */
 function useShownColumns(projectId: string, readable: readonly ValueColumn[], ids = ''): readonly ValueColumn[] {
   const isPhone = useIsPhone();
   const requested = readable.filter(({ id }) => ids.split(',').includes(id));
@@ -188,17 +188,17 @@ function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'pr
   const family = useProjectFamily(projectId);
   const targets = usePromotionTargets(family);
   // Later results render in the background, so that they do not delay typing in the filter.
-  const data = useDeferredValue(list.data) ?? list.data;
-  const pages = (list.data && data?.pages) ?? [];
+  const deferredData = useDeferredValue(list.data) ?? list.data;
+  const pages = (list.data && deferredData?.pages) ?? [];
   const [firstPage] = pages;
   const rows = pages.flatMap(({ items }) => items);
   const hasEnvironments = family?.hasEnvironments === true || readable.some(({ environment }) => environment !== null);
+  // The loaded page can belong to the previous filter, so both filters count.
+  const hasNoConfigs = firstPage?.total === 0 && !(q || prefix || firstPage.filter.q || firstPage.filter.prefix);
   const markTypes = new Set(rows.flatMap(({ cells }) => cells.flatMap(({ marks }) => marks.map(({ type }) => type))));
   return (
     <>
-      {(firstPage?.total !== 0 || q || prefix || firstPage.filter.q || firstPage.filter.prefix) && (
-        <TableToolbar readable={readable} shown={shown} isDiffering={filter.differing} />
-      )}
+      {!hasNoConfigs && <TableToolbar readable={readable} shown={shown} isDiffering={filter.differing} />}
       {(drafts.length > 0 || incompleteReason) && (
         // The bar is shown below the table, but precedes it so that Tab reaches it without passing every row.
         <div className="drafts-bar" role="region" aria-label="Drafts">
@@ -242,12 +242,12 @@ function FilteredTable({ projectId, readable, openDialog }: Pick<TableScope, 'pr
           )
         }
       </QueryView>
-      {/* The key resets its visibility, which would otherwise load a second page before the first is laid out. */}
+      {/* The key resets the observed visibility, or the next page would load before the last one is laid out. */}
       <LoadMore
         key={pages.length}
         {...list}
         {...((q || firstPage?.filter.q) && pages.length === 1 && { marginPx: 0 })}
-        isFetchingNextPage={list.isFetching || data !== list.data}
+        isFetchingNextPage={list.isFetching || deferredData !== list.data}
       />
     </>
   );

@@ -24,6 +24,7 @@ interface FieldValueProps extends CellAddress {
 let lastEdit = Promise.resolve();
 export const waitForEdits = (): Promise<void> => lastEdit;
 
+/** The cells whose input is invalid or was not saved. They block the review of the drafts. */
 export const incompleteCells = new Subject<IncompleteInputs>(new Map());
 
 export const isReviewShortcut = ({ key, ctrlKey, metaKey }: KeyboardEvent): boolean =>
@@ -40,6 +41,7 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
   const label = labelOf(cell);
   const canEdit = column.canEdit && !row.cells[position]?.source;
   const config = { projectId: column.id, key: row.key };
+  /** Writes to the config's draft. Nothing is published until the user reviews the drafts. */
   const save = (json: string, pointer = field.pointer, shownVersion = version, onFailure?: () => void): void =>
     enqueue(async () => (await import('./field-edits')).editField(config, shownVersion, pointer, json), onFailure);
   // The input closes before the draft is written, so that typing can continue. A failure reopens it, and must have
@@ -64,22 +66,22 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
   const text = difference
     ? revealBidiControls(`${kind === 'text' ? `line ${difference.line}: ` : ''}${difference.text}`)
     : displayTextOf(value);
-  const props = { className: 'cell-value', 'data-kind': kind, title: revealBidiControls(preview) };
+  const valueProps = { className: 'cell-value', 'data-kind': kind, title: revealBidiControls(preview) };
   const inputKind = kind === 'unset' ? inheritedKindOf(field) : kind;
   if (isTruncated || inputKind === 'text' || inputKind === 'secret')
     return (
-      <Link to="/projects/$projectId/configs/$key" params={config} {...props} data-excerpt={difference && true}>
+      <Link to="/projects/$projectId/configs/$key" params={config} {...valueProps} data-excerpt={difference && true}>
         {kind === 'secret' && <Icon name="secret" size={13} />}
         {text}
       </Link>
     );
-  if (!canEdit) return <span {...props}>{text}</span>;
+  if (!canEdit) return <span {...valueProps}>{text}</span>;
   return (
     <>
       <button
         type="button"
         ref={button}
-        {...props}
+        {...valueProps}
         aria-label={`Edit ${label}: ${text}`}
         onClick={() => setInput(input ?? { text: preview, pinned: { version, kind: inputKind, text: preview } })}
       >

@@ -40,6 +40,7 @@ export function FieldMarks({ path, label, json, isGroup = false }: AnnotatedFiel
   const isPlainData = useIsPlainData();
   if (!annotations) return null;
   const pointer = pointerOf(path);
+  // A group gets only the marks of its own pointer, because its fields show theirs.
   const isHere = (other: string): boolean => (isGroup ? other === pointer : isAtOrBelow(other, pointer));
   const published = valueAtPath(annotations.published, path);
   const equalsDraft = (value: MaybeJson): boolean => isSameJsonValue(value, json && exactValueOf(json));
@@ -52,6 +53,7 @@ export function FieldMarks({ path, label, json, isGroup = false }: AnnotatedFiel
   const requests = annotations.requests.filter(({ pointers }) => pointers.some(isHere));
   const isBehindBase = annotations.behindBase.some(isHere);
   if (!isEdited && !isOverride && !isBehindBase && requests.length === 0) return null;
+  const editedOrRemoved = json ? 'Edited' : 'Removed';
   const publishedText = isEdited ? describeValue(published, isPlainData) : '';
   return (
     <div className="field-marks">
@@ -89,7 +91,7 @@ export function FieldMarks({ path, label, json, isGroup = false }: AnnotatedFiel
       {isEdited && (
         <span>
           <span className="field-mark" data-kind="edited">
-            {published === undefined ? 'Added' : json ? 'Edited' : 'Removed'}
+            {published === undefined ? 'Added' : editedOrRemoved}
           </span>
           {published !== undefined && (
             <span className="clipped" title={publishedText}>

@@ -73,6 +73,7 @@ export const Field = memo(function Field(props: FieldProps) {
     setAwaitsPlaceholder(next.isTemplate && !isStorable);
     edit((source) => setValue(source, path, textValueJson({ ...next, isTemplate: next.isTemplate && isStorable })));
   };
+  // A config that is one string gets the code editor if it looks like a file. Length counts only without the focus.
   const isTextConfig =
     path.length === 0 &&
     text !== undefined &&
@@ -149,6 +150,7 @@ export const Field = memo(function Field(props: FieldProps) {
   }
 }, arePropsEqual);
 
+/** Chooses a field's control. `bestControl` fits the current value, but focus and type inference can overrule it. */
 function useControl({ path, json, subschema }: FieldProps) {
   /** Keep the same control while it has focus, because swapping it would lose keystrokes. */
   const [focusedControl, setFocusedControl] = useState<Control>();
@@ -157,19 +159,15 @@ function useControl({ path, json, subschema }: FieldProps) {
   /**
    * A new, empty value is a text input that infers its type from what the user types. An existing value keeps its type.
    */
-  const [infersType, setInfersType] = useState(
-    () =>
-      textOf(json) === '""' &&
-      (justAdded.pointer === pointerOf(path) ? justAdded.untypedPointer === justAdded.pointer : isNew) &&
-      !isConfidential(subschema) &&
-      inferableKinds(subschema).length > 0,
-  );
+  const [infersType, setInfersType] = useState(() => {
+    if (textOf(json) !== '""') return false;
+    const isJustAdded = justAdded.pointer === pointerOf(path);
+    const hasNoTypeYet = isJustAdded ? justAdded.untypedPointer === justAdded.pointer : isNew;
+    return hasNoTypeYet && !isConfidential(subschema) && inferableKinds(subschema).length > 0;
+  });
   const isInferred = infersType && (bestControl === 'number' || bestControl === 'boolean');
-  const control = isInferred
-    ? 'string'
-    : focusedControl && canDisplay(focusedControl, kindOf(json))
-      ? focusedControl
-      : bestControl;
+  const stableControl = focusedControl && canDisplay(focusedControl, kindOf(json)) ? focusedControl : bestControl;
+  const control = isInferred ? 'string' : stableControl;
   const onTypeChosen = (): void => {
     setInfersType(false);
     setFocusedControl(undefined);

@@ -23,7 +23,7 @@ const pageSize = 600;
 /** Placeholder value for a field that is not in the text yet. */
 const placeholder: JsonNode = { node: { type: 'string', value: '', offset: 0, length: 2 }, source: '""' };
 
-/** It is on for no users until the editor adds some. */
+/** A new flag is on for no users until an ID or a percentage is added. */
 const newFlag = '{"$flag":{"enabled":true,"allow":[],"percent":0}}';
 
 /** Renders the fields of an object, starting with those the schema defines, in schema order. */
@@ -40,17 +40,19 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
   const title = titleOf(subschema);
   if ([...pendingNumbers].some((name) => fieldOf(json, name)))
     setPendingNumbers(new Set([...pendingNumbers].filter((name) => !fieldOf(json, name))));
-  const isPending = (name: string): boolean =>
+  /** Whether a number that is not in the text gets an empty input. */
+  const awaitsInput = (name: string): boolean =>
     pendingNumbers.has(name) ||
     (!isReadOnly && isRequired(name) && isBlankNumber(childSubschema(subschema, name, value)));
   const renderedNames = [
-    ...schemaFields.filter((name) => fieldOf(json, name) ?? isPending(name)),
+    ...schemaFields.filter((name) => fieldOf(json, name) ?? awaitsInput(name)),
     ...fieldsOf(json)
       .map(({ name }) => name)
       .filter((name) => !schemaNames.has(name)),
   ];
   const rendered = new Set(renderedNames);
   const annotations = useAnnotations(path);
+  // These fields are not in the draft, but are published, requested, or set in another environment.
   const absentNames = annotations ? annotatedNames(annotations, path).filter((name) => !rendered.has(name)) : [];
   const rowNames = [...renderedNames, ...absentNames];
   const error = useErrorAt(
@@ -60,6 +62,7 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
   const fields = rowNames.slice(0, visibleCount).map((name) => {
     if (!rendered.has(name)) return <AbsentField key={name} path={[...path, name]} label={name} />;
     const field = fieldOf(json, name);
+    const hintIfMissing = isRequired(name) ? requiredHint : 'not set yet';
     return (
       <Field
         key={name}
@@ -67,7 +70,7 @@ export function ObjectFields({ path, label, json, subschema, isRemovable, kinds 
         label={name}
         json={field ?? placeholder}
         subschema={childSubschema(subschema, name, value)}
-        missingHint={field ? undefined : isRequired(name) ? requiredHint : 'not set yet'}
+        missingHint={field ? undefined : hintIfMissing}
         isRemovable={field !== undefined && !isRequired(name)}
       />
     );

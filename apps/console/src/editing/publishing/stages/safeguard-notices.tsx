@@ -33,16 +33,17 @@ const rolloutIdsOf = (errors: readonly InputError[]): readonly string[] =>
  * next attempt clears the error but must still have its remedy.
  */
 export function useSafeguardErrors(failure: unknown, previewErrors: readonly InputError[] = []) {
-  const [known, setKnown] = useState<{ readonly failure?: unknown; readonly errors: readonly InputError[] }>({
+  const [remembered, setRemembered] = useState<{ readonly failure?: unknown; readonly errors: readonly InputError[] }>({
     errors: [],
   });
   const [confirmedText, setConfirmedText] = useState('');
   const reported = errorsOf(failure).filter(hasNotice);
-  if (reported.length > 0 && failure !== known.failure) {
-    const others = known.errors.filter(({ keyword }) => !reported.some((error) => error.keyword === keyword));
-    setKnown({ failure, errors: [...others, ...reported] });
+  if (reported.length > 0 && failure !== remembered.failure) {
+    // A new failure replaces only the remembered errors with the same keyword.
+    const others = remembered.errors.filter(({ keyword }) => !reported.some((error) => error.keyword === keyword));
+    setRemembered({ failure, errors: [...others, ...reported] });
   }
-  const errors = [...previewErrors, ...known.errors];
+  const errors = [...previewErrors, ...remembered.errors];
   const sizeWarnings = causesOf(errors, 'suspicious-change');
   // A confirmation covers only the warnings that the user saw.
   const isConfirmed = sizeWarnings.length > 0 && confirmedText === sizeWarnings.join();
