@@ -65,8 +65,8 @@ export const dayMutants: readonly DayMutant[] = [
     'the gate for turns',
     { setup: 'agent-metrics', firstSeed: 2 },
     'safety/turns/rule/gate.rules',
-    "): 'waiting' | 'stopped' | undefined {",
-    "): 'waiting' | 'stopped' | undefined { return undefined;",
+    "if (mayBeFix(ask) && isFailing(work, ask.instance)) return 'allowed';",
+    "return 'allowed';",
   ),
   without(
     'recent good work for green',

@@ -2,7 +2,8 @@
 //
 // - A check is one way of noticing a failure: a health probe, a write of the files, a reload, a start, or the service's exit.
 // - A suspect is a config that the service uses, and whose published value it got in the last ten minutes. Suspects are
-//   chosen when a failure begins, so a later change, which may be the fix, is never among them.
+//   chosen when a failure begins, so a later change, which may be the fix, is not among them. It is added only if a
+//   write or a start then fails with it too.
 // - A candidate is a value that a rollout is trying. A failure under one halts that rollout, and has no suspects.
 // - A change is untried while the service waits for its turn to restart with it. It is no suspect until then.
 // - The window is the time in which the cluster watches the app after a change. It lists changes that the agent missed.
@@ -36,6 +37,14 @@ interface Suspect {
   readonly changedAt: number;
 }
 
+type KeyAndTime = readonly [key: string, changedAt: number];
+
+/** The kind is the cause that the SDK reports for each suspect. */
+interface Failure {
+  readonly kind: FailureKind;
+  readonly suspects: readonly Suspect[];
+}
+
 /** If several checks fail for one config, the last of them is reported. */
 const checks = ['health', 'write', 'reload', 'start', 'exit'] as const;
 type Check = (typeof checks)[number];
@@ -48,7 +57,7 @@ export class ServiceFailures {
   /** The configs that the service was given, or has asked for. */
   readonly #received = new ReadKeys();
   readonly #projects = new Map<object, Project>();
-  readonly #failuresByCheck = new Map<Check, { readonly kind: FailureKind; readonly suspects: readonly Suspect[] }>();
+  readonly #failuresByCheck = new Map<Check, Failure>();
   readonly #startedAt: number;
   #suspectsAtFirstBadProbe: readonly Suspect[] | undefined;
   /** The service has worked with all changes up to this time. */
@@ -70,7 +79,9 @@ export class ServiceFailures {
         for (const [key, { version }] of values.configs)
           if (values.isCandidate(key)) project.candidateVersions.set(key, version);
         this.#projects.set(projectSettings, project);
-        values.listeners.addGlobal((changes) => this.#recordChanges(project, changes), true);
+        // A passive listener does not count as a use of the configs.
+        const isPassive = true;
+        values.listeners.addGlobal((changes) => this.#recordChanges(project, changes), isPassive);
       },
     };
   }
@@ -90,7 +101,10 @@ export class ServiceFailures {
     this.#appliedUpTo = upTo;
   }
 
-  /** `invalidKeys` are the configs that failed `--validate`, or do not fit the format of their files. */
+  /**
+   * `invalidKeys` are the configs that failed `--validate`, or do not fit the format of their files. A suspect stays one
+   * for as long as it is invalid, even after the ten minutes.
+   */
   onWrite(invalidKeys: readonly string[]): void {
     const earlier = this.#failuresByCheck.get('write')?.suspects ?? [];
     // Files are written without waiting for a turn, so an untried change can fail here too.
@@ -102,7 +116,7 @@ export class ServiceFailures {
   }
 
   onReloadFailed(): void {
-    this.#beginFailure('reload', 'reload', this.#unapplied(this.#findSuspects()));
+    this.#beginFailure('reload', { kind: 'reload', suspects: this.#unapplied(this.#findSuspects()) });
   }
 
   onReloaded(): void {
@@ -121,11 +135,14 @@ export class ServiceFailures {
   onUnhealthy(): void {
     const suspects = this.#suspectsAtFirstBadProbe ?? [];
     const unapplied = this.#unapplied(suspects);
-    if (unapplied.length > 0) this.#beginFailure('health', 'reload', unapplied);
-    else this.#beginFailure('health', 'crash', suspects);
+    if (unapplied.length > 0) this.#beginFailure('health', { kind: 'reload', suspects: unapplied });
+    else this.#beginFailure('health', { kind: 'crash', suspects });
   }
 
-  /** The failure lasts until the next good probe. Each further start adds the changes that it has failed with. */
+  /**
+   * The failure lasts until the next good probe. Each further start adds the changes that it has failed with. They go
+   * last, also if they were suspects before, because a report holds only the last failures.
+   */
   onFailedStart(): void {
     const earlier = this.#failuresByCheck.get('start')?.suspects ?? [];
     const current = this.#findSuspects();
@@ -138,7 +155,7 @@ export class ServiceFailures {
   }
 
   onCrash(): void {
-    this.#beginFailure('exit', 'crash', this.#findSuspects());
+    this.#beginFailure('exit', { kind: 'crash', suspects: this.#findSuspects() });
   }
 
   #recordChanges(project: Project, changes: readonly ConfigChange[]): void {
@@ -146,12 +163,20 @@ export class ServiceFailures {
     const now = this.clock.now();
     this.#forgetOldChanges(project, now);
     for (const { key, version } of changes) {
+      if (values.isCandidate(key)) {
+        candidateVersions.set(key, version);
+        continue;
+      }
       const isWithdrawal = candidateVersions.get(key) === version;
       candidateVersions.delete(key);
-      if (values.isCandidate(key)) candidateVersions.set(key, version);
-      else if (!isWithdrawal) changedAt.set(key, now);
-      else if (this.#isUsed(project, key) && !this.#running.isUntried(key)) this.#candidateWithdrawnAt = now;
+      if (isWithdrawal) this.#recordWithdrawal(project, key, now);
+      else changedAt.set(key, now);
     }
+  }
+
+  #recordWithdrawal(project: Project, key: string, now: number): void {
+    const hasRunWithCandidate = this.#isUsed(project, key) && !this.#running.isUntried(key);
+    if (hasRunWithCandidate) this.#candidateWithdrawnAt = now;
   }
 
   #forgetOldChanges({ changedAt }: Project, now: number): void {
@@ -173,15 +198,27 @@ export class ServiceFailures {
 
   /** The newest come last, because a report holds only the last failures. */
   #suspectsIn(project: Project, running: Running): readonly Suspect[] {
-    const windowKeys = project.windows.usedKeys.filter((key) => !running.isUntried(key));
-    const changeTimes = new Map(windowKeys.map((key) => [key, this.#startedAt]));
-    for (const [key, at] of project.changedAt) {
-      const triedAt = running.findTriedAt(key, at);
-      if (triedAt === undefined) changeTimes.delete(key);
-      else if (this.clock.now() - triedAt <= maxSuspectAgeMs && this.#isUsed(project, key)) changeTimes.set(key, at);
-    }
+    // A config in both lists gets the time of the change that the agent saw.
+    const changeTimes = new Map([...this.#changesInWindow(project, running), ...this.#recentChanges(project, running)]);
     const suspects = Array.from(changeTimes, ([key, changedAt]) => ({ project, key, changedAt }));
     return suspects.sort((a, b) => a.changedAt - b.changedAt);
+  }
+
+  /** The window decides for itself which changes are recent, and which configs are used. It has no times. */
+  #changesInWindow({ windows, changedAt }: Project, running: Running): readonly KeyAndTime[] {
+    const isUntried = (key: string): boolean => {
+      const seenAt = changedAt.get(key);
+      return running.isUntried(key) || (seenAt !== undefined && running.findTriedAt(key, seenAt) === undefined);
+    };
+    return windows.usedKeys.filter((key) => !isUntried(key)).map((key) => [key, this.#startedAt]);
+  }
+
+  /** The changes that the agent saw, and that the service has recently been given and uses. */
+  #recentChanges(project: Project, running: Running): readonly KeyAndTime[] {
+    return [...project.changedAt].filter(([key, changedAt]) => {
+      const triedAt = running.findTriedAt(key, changedAt);
+      return triedAt !== undefined && this.clock.now() - triedAt <= maxSuspectAgeMs && this.#isUsed(project, key);
+    });
   }
 
   #unapplied(suspects: readonly Suspect[]): readonly Suspect[] {
@@ -198,9 +235,9 @@ export class ServiceFailures {
     return this.#received.has(key) && values.isUsed(key);
   }
 
-  #beginFailure(check: Check, kind: FailureKind, suspects: readonly Suspect[]): void {
+  #beginFailure(check: Check, failure: Failure): void {
     if (this.#failuresByCheck.has(check)) return;
-    this.#failuresByCheck.set(check, { kind, suspects });
+    this.#failuresByCheck.set(check, failure);
     this.#report();
   }
 

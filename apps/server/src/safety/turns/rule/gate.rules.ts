@@ -5,6 +5,12 @@
 // An ask is an instance's request for a turn. Trouble is failing work that change health sees now. An outage is the
 // round's record of trouble that has stopped the restarts, and it remains when change health stops watching the app.
 // A staged fix is a rollout's candidate that replaces a failing published value.
+//
+// During trouble, an instance is failing if most of its latest work has failed. If no instance is, the affected ones
+// are those with the highest share of failures. Both kinds are troubled.
+//
+// `round.proven` has the values with which an instance has started healthy. That is less than `provenIndex`, which
+// covers the values that have also done good work.
 // turn.rules.ts defines turns, rounds and candidates. Times are in milliseconds since the epoch.
 import {
   type AppTurns,
@@ -22,7 +28,7 @@ export interface Trouble {
   readonly state: 'suspected' | 'worse' | 'recovering';
   /** Its onset, or Infinity while that is unknown. */
   readonly since: number;
-  /** If no instance mostly fails, those that fail most. */
+  /** The instances with the highest share of failures. Set only if `failingInstances` is empty. */
   readonly affectedInstances?: readonly string[] | undefined;
 }
 
@@ -98,17 +104,23 @@ export function findFirstInstances({ turns, round }: AppTurns): readonly string[
 }
 
 /**
- * Returns whether a change is too new to have caused the trouble. A fix can precede the onset, if it was published
- * while the first instance was starting with the wrong value. The trial of that value has then held it back.
+ * Returns whether the change with this log index cannot have caused the trouble, because no instance ran it at the
+ * onset. The change can be older than the onset, as this fix is:
+ *
+ *   0:00  The first instance starts with a wrong value, and its trial begins.
+ *   0:05  A fix is published. The trial holds it back.
+ *   0:10  The first instance's requests begin to fail.
  */
-export function isAfterCause({ turns, round }: AppTurns, { since }: Trouble, index: number, madeAt: number): boolean {
-  if (madeAt > since) return true;
+export function isAfterCause({ turns, round }: AppTurns, trouble: Trouble, index: number, madeAt: number): boolean {
+  const onsetAt = trouble.since;
+  if (madeAt > onsetAt) return true;
   // The holder of a turn from before the onset may have started with the change, because it takes the latest values.
-  if (turns.some(({ grantedAt }) => grantedAt <= since)) return false;
+  if (turns.some(({ grantedAt }) => grantedAt <= onsetAt)) return false;
   const { trial, lastStart } = round;
-  const isHeldBack = lastStart !== undefined && lastStart.at > since - maxTrialMs && index > (lastStart.index ?? 0);
-  const wasFirstTriedLater = trial?.index === index && (trial.grantedAt ?? 0) > since;
-  return isHeldBack || wasFirstTriedLater;
+  const wasTrialRunningAtOnset = lastStart !== undefined && lastStart.at + maxTrialMs > onsetAt;
+  const wasHeldBack = wasTrialRunningAtOnset && index > (lastStart.index ?? 0);
+  const wasFirstTriedAfterOnset = trial?.index === index && (trial.grantedAt ?? 0) > onsetAt;
+  return wasHeldBack || wasFirstTriedAfterOnset;
 }
 
 export const isFailing = ({ trouble, failingInstances = [] }: AppWork, instance: string): boolean =>
@@ -125,7 +137,10 @@ export function findStoppingOutage({ turns, round }: AppTurns, keys: readonly st
   return outage.changes.some(({ key }) => keys.includes(key)) ? outage : undefined;
 }
 
-/** A rollout judges its candidates. They may replace a failing value, but must not take an unproven one along. */
+/**
+ * Returns whether the ask's only untested values are candidates. Their rollout judges them, so the app's trouble does
+ * not hold them back: they may be its fix.
+ */
 function isJudgedByRollout({ changes }: GateAsk, { provenIndex = 0 }: AppWork): boolean {
   const published = changes.filter(isPublished);
   return published.length < changes.length && published.every(({ index }) => index <= provenIndex);
@@ -135,44 +150,61 @@ function isJudgedByRollout({ changes }: GateAsk, { provenIndex = 0 }: AppWork): 
 const isHiddenByCandidate = ({ proven }: Round, change: Change): boolean =>
   isPublished(change) && proven.some((other) => other.key === change.key && !isPublished(other));
 
-/**
- * Returns the status of an ask that must not get a turn now, or undefined if the app's work permits the turn. `waiting`
- * is a pause, and `stopped` means that an outage blocks the restart. The first rule that applies decides.
- */
-export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number): 'waiting' | 'stopped' | undefined {
+/** With `waiting`, the ask is decided again later. With `stopped`, an outage blocks the restart. */
+type Permission = 'allowed' | 'waiting' | 'stopped';
+
+/** Even an undo is only a possible fix, because the undo of a harmless edit returns to the failing value. */
+const mayBeFix = (ask: GateAsk): boolean => ask.followsTrouble || ask.isUndo || ask.hasForeignChanges;
+
+/** Decides whether the app's work permits a turn for this ask. The first rule that applies decides. */
+export function checkGate(app: AppTurns, ask: GateAsk, work: AppWork, now: number): Permission {
   const { round } = app;
-  const { trouble } = work;
-  // Even an undo is only a possible fix, because the undo of a harmless edit returns to the failing value.
-  const mayBeFix = ask.followsTrouble || ask.isUndo || ask.hasForeignChanges;
-  if (mayBeFix && isFailing(work, ask.instance)) return undefined;
+  if (mayBeFix(ask) && isFailing(work, ask.instance)) return 'allowed';
   const asksForFailedValue = ask.changes.some((change) => round.outage?.changes.some((it) => isSameChange(it, change)));
   // The value that a withdrawn candidate had replaced can be the one that fails.
-  if (ask.isKnownGood) return asksForFailedValue ? 'stopped' : undefined;
-  const awaitsTrial = isOnTrial(round, ask.changes, work, now);
-  const trialHold = !ask.isUndo && awaitsTrial ? 'waiting' : undefined;
-  if (isJudgedByRollout(ask, work)) return trialHold;
+  if (ask.isKnownGood) return asksForFailedValue ? 'stopped' : 'allowed';
+  if (isJudgedByRollout(ask, work)) return checkTrial(round, ask, work, now);
   // A recorded outage counts even without trouble, because change health stops watching an app that does not recover.
-  if (!trouble) return asksForFailedValue ? 'stopped' : trialHold;
+  if (!work.trouble) return asksForFailedValue ? 'stopped' : checkTrial(round, ask, work, now);
 
-  // From here on, the app's work is failing, or has not recovered yet.
-  const troubleHold = trouble.state === 'worse' ? 'stopped' : 'waiting';
   // The recovery that a staged fix brings must not let the value that it replaces continue.
-  if (ask.changes.some((change) => isHiddenByCandidate(round, change))) return troubleHold;
+  if (ask.changes.some((change) => isHiddenByCandidate(round, change))) return refuseForTrouble(work);
+  return mayBeFix(ask) ? checkPossibleFix(app, ask, work, now) : checkPossibleCause(app, ask, work, now);
+}
+
+/** A trial holds back every ask except an undo. */
+const checkTrial = (round: Round, ask: GateAsk, work: AppWork, now: number): Permission =>
+  !ask.isUndo && isOnTrial(round, ask.changes, work, now) ? 'waiting' : 'allowed';
+
+/** A suspicion or a recovery only pauses the restarts. */
+const refuseForTrouble = ({ trouble }: AppWork): Permission => (trouble?.state === 'worse' ? 'stopped' : 'waiting');
+
+/** Returns whether the instance that had the latest trial is among the troubled ones. */
+const hasTrialFailed = ({ trial }: Round, work: AppWork): boolean =>
+  trial !== undefined && findTroubledInstances(work).includes(trial.instance);
+
+/** Decides during trouble, for changes that may end it. */
+function checkPossibleFix({ turns, round }: AppTurns, ask: GateAsk, work: AppWork, now: number): Permission {
+  // The troubled instances try a fix first. If there are none, another instance must, or the fix would never be tried.
   const troubled = findTroubledInstances(work);
-  // An instance has started healthy with the values, and their trial is over.
-  const wasTried = !awaitsTrial && hasStartedWith(round, ask.changes);
-  const failsWhereTried = troubled.some((instance) => instance === round.trial?.instance);
-  if (!mayBeFix) {
-    if (!isFailing(work, ask.instance)) return troubleHold;
-    // This instance fails without the values, so they may still fix it, unless the instance that tried them fails too.
-    if (wasTried) return failsWhereTried ? troubleHold : undefined;
-    return awaitsTrial || app.turns.length > 0 ? 'waiting' : troubleHold;
-  }
-  // The failing instances try a fix first. If there are none, another instance must, or the fix would never be tried.
-  if (troubled.length === 0 || troubled.includes(ask.instance)) return trialHold;
+  if (troubled.length === 0 || troubled.includes(ask.instance)) return checkTrial(round, ask, work, now);
+
+  const isStillBeingTried = turns.length > 0 || isOnTrial(round, ask.changes, work, now);
+  if (isStillBeingTried || !hasStartedWith(round, ask.changes)) return 'waiting';
   // If the fix works where it was tried, other failures, such as the cold starts of new instances, only pause it.
-  const hasFixFailed = app.turns.length === 0 && wasTried && failsWhereTried;
-  return hasFixFailed ? troubleHold : 'waiting';
+  return hasTrialFailed(round, work) ? refuseForTrouble(work) : 'waiting';
+}
+
+/**
+ * Decides during trouble, for changes that are old enough to have caused it. Only a failing instance can get them. It
+ * fails without them, so they may still fix it, and that is likely if they have worked in another instance.
+ */
+function checkPossibleCause({ turns, round }: AppTurns, ask: GateAsk, work: AppWork, now: number): Permission {
+  if (!isFailing(work, ask.instance)) return refuseForTrouble(work);
+  if (isOnTrial(round, ask.changes, work, now)) return 'waiting';
+  if (hasStartedWith(round, ask.changes)) return hasTrialFailed(round, work) ? refuseForTrouble(work) : 'allowed';
+  // No instance has tried the changes, but the holder of a current turn may be about to.
+  return turns.length > 0 ? 'waiting' : refuseForTrouble(work);
 }
 
 /** Records that an outage has stopped the restarts for these changes. Returns the same object if that is known. */

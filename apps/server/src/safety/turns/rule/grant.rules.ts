@@ -8,7 +8,7 @@
 import { findUnavailable, namesOf, type Survey, type Unavailable } from './availability.rules';
 import {
   type AppWork,
-  findHold,
+  checkGate,
   type GateAsk,
   isAfterCause,
   isFailing,
@@ -230,8 +230,9 @@ function findRefusal(app: AppTurns, ask: Ask, { survey, work, now }: Conditions)
   const isStopped = app.turns.some(({ stop }) => stop !== undefined);
   if (isStopped && !mayFix) return { status: 'stopped', app };
 
-  const hold = findHold(app, ask, work, now);
-  if (hold) return { status: hold, app: hold === 'stopped' ? recordOutage(app, ask, work, now) : app };
+  const permission = checkGate(app, ask, work, now);
+  if (permission === 'stopped') return { status: 'stopped', app: recordOutage(app, ask, work, now) };
+  if (permission === 'waiting') return { status: 'waiting', app };
 
   if (mayFix && hasSpareTurn(ask, unavailable, survey)) return undefined;
   if (isStopped) return { status: 'waiting', app };

@@ -41,16 +41,55 @@ interface Situation extends Pick<Conditions, 'work' | 'now'> {
   readonly current: CurrentValues;
 }
 
-/** Counts the finished turns, except those from before a change that instances now restart for. */
-function countFinished({ finishedCount, finishedIndexes = [] }: Round, published: readonly Change[]): number {
-  const upToDate = finishedIndexes.filter((finished) => published.every(({ index }) => index <= finished));
-  return upToDate.length < finishedIndexes.length ? upToDate.length : finishedCount;
+/** The instances of an app that still have to restart, and the configs that they restart for. */
+interface RemainingRestarts {
+  /** The names of the instances that have a turn. */
+  readonly holders: readonly string[];
+  /** The number of instances that wait for a turn, and the configs that they wait with. */
+  readonly waitingCount: number;
+  readonly waitingKeys: readonly string[];
+  /** The latest published value of each config for which an instance restarts or waits. */
+  readonly latestPublished: readonly Change[];
+}
+
+const keysOf = (changes: readonly Change[], moreKeys: readonly string[]): string[] => [
+  ...new Set([...changes.map(({ key }) => key), ...moreKeys]),
+];
+
+const changesOfTurns = ({ turns }: AppTurns): readonly Change[] => turns.flatMap(({ changes }) => changes);
+
+function findRemaining(app: AppTurns, connected: readonly ListedInstance[], current: CurrentValues): RemainingRestarts {
+  const holders = namesOf(app.turns);
+  const waiting = connected.filter(({ instance, unreadKeys }) => unreadKeys?.length && !holders.includes(instance));
+  const waitingKeys = [...new Set(waiting.flatMap(({ unreadKeys = [] }) => unreadKeys))];
+  const latestPublished = keysOf(changesOfTurns(app), waitingKeys).flatMap((key) => current.changeOf(key, []) ?? []);
+  return { holders, waitingCount: namesOf(waiting).length, waitingKeys, latestPublished };
+}
+
+/**
+ * Counts the round's finished turns. If a config has changed again during the round, only the turns that ended with its
+ * latest value count. `finishedIndexes` shows that, but it lists only the most recent turns, so it is no total.
+ */
+function countFinished({ finishedCount, finishedIndexes = [] }: Round, latestPublished: readonly Change[]): number {
+  const upToDate = finishedIndexes.filter((finished) => latestPublished.every(({ index }) => index <= finished));
+  const hasChangedDuringRound = upToDate.length < finishedIndexes.length;
+  return hasChangedDuringRound ? upToDate.length : finishedCount;
+}
+
+function countProgress(round: Round, connected: readonly ListedInstance[], remaining: RemainingRestarts): Counts {
+  const { holders, waitingCount, latestPublished } = remaining;
+  // An instance keeps its `unreadKeys` briefly after its turn. The cap keeps it from counting as both waiting and done.
+  const withoutTurnCount = namesOf(connected.filter(({ instance }) => !holders.includes(instance))).length;
+  const doneCount = Math.min(countFinished(round, latestPublished), withoutTurnCount - waitingCount);
+  return { doneCount, waitingCount, totalCount: doneCount + holders.length + waitingCount };
 }
 
 /** Lists the instances that have failed or left. An unready instance is listed only once a restart is blocked. */
 function findBlockers(app: AppTurns, connected: readonly ListedInstance[], now: number): readonly RestartBlockerDto[] {
   const ready = namesOf(connected.filter(({ unready }) => !unready));
-  const turns = app.turns.filter((turn) => !hasReturned(turn, app.round) || !ready.includes(turn.instance));
+  // A holder that serves again, as with a rollout's candidate, keeps its turn but is not unavailable.
+  const isServingAgain = (turn: Turn): boolean => hasReturned(turn, app.round) && ready.includes(turn.instance);
+  const turns = app.turns.filter((turn) => !isServingAgain(turn));
   return findUnavailable({ ...app, turns }, connected, now).flatMap(({ instance, reason }) =>
     reason === 'restarting' || (reason === 'unready' && !app.round.block) ? [] : { instance, reason },
   );
@@ -62,16 +101,20 @@ function findBlockers(app: AppTurns, connected: readonly ListedInstance[], now: 
  */
 function findOpenStop(
   turn: Turn,
-  published: readonly Change[],
+  latestPublished: readonly Change[],
   connected: readonly ListedInstance[],
   { current, now }: Situation,
 ): Stop | undefined {
   const { stop } = turn;
-  if (!stop || !hasReportedFailure(turn)) return stop;
-  const { index: failedIndex = Infinity, at: failedAt = stop.at } = stop.lastFailure ?? {};
-  const isReplaced = latestChangesOf(turn).some((change) => !current.isCurrent(change));
-  const hasFailedWithLatestValues = !isReplaced && published.every(({ index }) => index <= failedIndex);
-  if (hasFailedWithLatestValues) return stop;
+  if (!stop) return undefined;
+  if (!hasReportedFailure(turn)) return stop;
+
+  const { lastFailure } = stop;
+  const areValuesReplaced = latestChangesOf(turn).some((change) => !current.isCurrent(change));
+  const hasNewerValue = lastFailure !== undefined && latestPublished.some(({ index }) => index > lastFailure.index);
+  if (!areValuesReplaced && !hasNewerValue) return stop;
+
+  const failedAt = lastFailure?.at ?? stop.at;
   const mayReturn = now - failedAt < maxAbsenceMs || namesOf(connected).includes(turn.instance);
   return mayReturn ? undefined : { kind: 'gone', at: stop.at };
 }
@@ -80,63 +123,71 @@ function findOpenStop(
 const toIndexes = (changes: readonly Change[]): readonly number[] =>
   [...new Set(changes.filter(isPublished).map(({ index }) => index))].sort((a, b) => b - a);
 
+const isNothingRemaining = ({ holders, waitingCount }: RemainingRestarts): boolean =>
+  holders.length + waitingCount === 0;
+
+/**
+ * Names the configs and the changes that the restarts are for. After a stop, those are the changes that have caused it.
+ * If a turn has stopped, `laterChanges` has the changes that were published since, one of which may be the fix.
+ */
+function describeChanges(
+  app: AppTurns,
+  remaining: RemainingRestarts,
+): Pick<AppRestartsDto, 'keys' | 'changes' | 'laterChanges'> {
+  const stoppedTurn = app.turns.find(({ stop }) => stop !== undefined);
+  const stopCause = stoppedTurn ?? findStoppingOutage(app, remaining.waitingKeys);
+  const changes = stopCause?.changes ?? changesOfTurns(app);
+  const indexes = toIndexes(changes);
+  const [newestIndex = 0] = indexes;
+  const laterIndexes = stoppedTurn ? toIndexes(remaining.latestPublished).filter((index) => index > newestIndex) : [];
+  return {
+    keys: keysOf(isNothingRemaining(remaining) ? app.round.changes : changes, remaining.waitingKeys).sort(),
+    changes: indexes,
+    ...(laterIndexes.length > 0 && { laterChanges: laterIndexes }),
+  };
+}
+
 /**
  * Returns undefined unless an instance restarts, waits to, or has failed and is not back. `connected` has the app's
  * instances that take turns.
  */
 export function describeRestarts(
-  app: string,
+  appName: string,
   stored: AppTurns,
   connected: readonly ListedInstance[],
-  { work, now, current }: Situation,
+  situation: Situation,
 ): AppRestartsDto | undefined {
-  const appTurns = withoutEndedOutage(stored, work);
-  const { turns, round } = appTurns;
-  const inTurn = namesOf(turns);
-  const waiting = connected.filter(({ instance, unreadKeys }) => unreadKeys?.length && !inTurn.includes(instance));
-  const waitingCount = namesOf(waiting).length;
-  const blockers = findBlockers(appTurns, connected, now);
-  const hasNoRestartsLeft = inTurn.length + waitingCount === 0;
-  if (hasNoRestartsLeft && blockers.every(({ reason }) => reason !== 'failed')) return undefined;
+  const { work, now, current } = situation;
+  const app = withoutEndedOutage(stored, work);
+  const remaining = findRemaining(app, connected, current);
+  const blockers = findBlockers(app, connected, now);
+  if (isNothingRemaining(remaining) && blockers.every(({ reason }) => reason !== 'failed')) return undefined;
 
-  const waitingKeys = [...new Set(waiting.flatMap(({ unreadKeys = [] }) => unreadKeys))];
-  const turnChanges = turns.flatMap((turn) => turn.changes);
-  const withWaitingKeys = (changes: readonly Change[]): string[] => [
-    ...new Set([...changes.map(({ key }) => key), ...waitingKeys]),
-  ];
-  // The latest published value of each config for which an instance restarts or waits.
-  const published = withWaitingKeys(turnChanges).flatMap((key) => current.changeOf(key, []) ?? []);
-  // An instance keeps its `unreadKeys` briefly after its turn. The cap keeps it from counting as both waiting and done.
-  const withoutTurnCount = namesOf(connected.filter(({ instance }) => !inTurn.includes(instance))).length;
-  const doneCount = Math.min(countFinished(round, published), withoutTurnCount - waitingCount);
-  const counts = { doneCount, waitingCount, totalCount: doneCount + inTurn.length + waitingCount };
-  const stoppedTurns = turns.filter(({ stop }) => stop !== undefined);
-  const outage = findStoppingOutage(appTurns, waitingKeys);
-  // After a stop, users see the changes that have caused it, and separately those that were published since.
-  const changes = (stoppedTurns[0] ?? outage)?.changes ?? turnChanges;
-  const indexes = toIndexes(changes);
-  const laterChanges = stoppedTurns.length > 0 ? toIndexes(published).filter((index) => index > (indexes[0] ?? 0)) : [];
-  const progress = {
-    app,
-    keys: withWaitingKeys(hasNoRestartsLeft ? round.changes : changes).sort(),
-    changes: indexes,
-    ...(laterChanges.length > 0 && { laterChanges }),
+  const counts = countProgress(app.round, connected, remaining);
+  const toDto = (instances: readonly string[], status: Status): AppRestartsDto => ({
+    app: appName,
+    ...describeChanges(app, remaining),
     ...counts,
-    instances: inTurn.slice(0, maxListedInstances),
+    instances: instances.slice(0, maxListedInstances),
     ...(blockers.length > 0 && { blockers: blockers.slice(0, maxListedInstances) }),
-  };
-  for (const turn of stoppedTurns) {
-    const stop = findOpenStop(turn, published, connected, { work, now, current });
-    if (stop) return { ...progress, ...describeFailedTurn(turn, stop, counts) };
-  }
-  if (outage) return { ...progress, ...describeOutage(outage, work, counts) };
+    ...status,
+  });
 
-  const restarting = inTurn.filter((name) => blockers.every(({ instance }) => instance !== name));
-  const status = { state: 'restarting', instances: restarting.slice(0, maxListedInstances) } as const;
-  if (hasNoRestartsLeft) return { ...progress, ...status, text: `Waiting for ${describeBlockers(blockers)}` };
-  const pause = restarting.length === 0 ? describePause(round, published, work, now) : '';
+  const { holders, waitingKeys, latestPublished } = remaining;
+  for (const turn of app.turns) {
+    const stop = findOpenStop(turn, latestPublished, connected, situation);
+    if (stop) return toDto(holders, describeFailedTurn(turn, stop, counts));
+  }
+  const outage = findStoppingOutage(app, waitingKeys);
+  if (outage) return toDto(holders, describeOutage(outage, work, counts));
+  if (isNothingRemaining(remaining))
+    return toDto([], { state: 'restarting', text: `Waiting for ${describeBlockers(blockers)}` });
+
+  const restarting = holders.filter((holder) => blockers.every(({ instance }) => instance !== holder));
+  const pause = restarting.length === 0 ? describePause(app.round, latestPublished, work, now) : '';
   const ending = blockers.length > 0 ? `, waiting for ${describeBlockers(blockers)}` : pause;
-  return { ...progress, ...status, text: `Restarting: ${doneCount} of ${counts.totalCount} done${ending}` };
+  const text = `Restarting: ${counts.doneCount} of ${counts.totalCount} done${ending}`;
+  return toDto(restarting, { state: 'restarting', text });
 }
 
 /** Returns whether instances wait, and only for unavailable ones. */
