@@ -177,38 +177,9 @@ export class InstanceRegistry {
    */
   list(projectId: string, configKeys?: readonly string[]): readonly SeenInstance[] {
     this.#prune(projectId);
-    return [...(this.#byProject.get(projectId)?.values() ?? [])].map((entry) => {
-      const { app, instance, client, sdk, connectedSince, stream, reportedIndex, keys, faults } = entry;
-      const { problem, failures, unreadKeys: allUnreadKeys = [], unready, baseline } = faults ?? {};
-      const unreadKeys = configKeys?.filter((key) => allUnreadKeys.includes(key)) ?? allUnreadKeys;
-      const lifetime = { pool: entry.traits?.pool, startedAt: entry.firstSeenAt, lastSeenAt: this.now() };
-      const isShortLived = !isLongRunning(lifetime);
-      const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
-      const presence = presenceOf(entry, silentMs);
-      const appliedIndex = stream?.appliedIndex ?? reportedIndex;
-      return {
-        app,
-        instance,
-        client,
-        sdk,
-        apiKeyName: entry.grant?.name,
-        apiKeyHash: entry.grant?.apiKeyHash,
-        connectedSince,
-        appliedIndex,
-        presence,
-        silentMs,
-        ...(problem !== undefined && { problem }),
-        ...(failures && { failures }),
-        ...(entry.traits?.fallbackProblem && { fallbackProblem: entry.traits.fallbackProblem }),
-        ...(unreadKeys.length > 0 && { unreadKeys }),
-        ...(doesWork([baseline]) && { hasWork: true as const }),
-        ...(isShortLived && { isShortLived }),
-        ...(entry.traits?.takesTurns && { takesTurns: true as const }),
-        ...(entry.traits?.takesTurns && unready && { unready }),
-        ...(presence === 'lost' && entry.traits?.handlesSigterm && { handlesSigterm: true as const }),
-        ...(configKeys?.every((key) => keys?.has(key) === false) && { ignoresKey: true as const }),
-      };
-    });
+    return [...(this.#byProject.get(projectId)?.values() ?? [])].map((entry) =>
+      this.#toSeenInstance(entry, configKeys),
+    );
   }
 
   /** The instances of an app share one object for their keys, so each list of keys is usually returned once. */
@@ -219,6 +190,38 @@ export class InstanceRegistry {
       const patterns = keys instanceof PermittedConfigs ? keys.patterns : [...keys];
       return { patterns, identityKeys: entries.map(([identityKey]) => identityKey) };
     });
+  }
+
+  #toSeenInstance(entry: InstanceEntry, configKeys: readonly string[] | undefined): SeenInstance {
+    const { app, instance, client, sdk, connectedSince, stream, reportedIndex, keys, grant, traits, faults } = entry;
+    const isShortLived = !isLongRunning({ pool: traits?.pool, startedAt: entry.firstSeenAt, lastSeenAt: this.now() });
+    const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
+    const presence = presenceOf(entry, silentMs);
+    const unreadKeys = unreadKeysOf(entry, configKeys);
+    // Without `keys`, the instance watches every config.
+    const ignoresKey = configKeys?.every((key) => keys?.has(key) === false);
+    return {
+      app,
+      instance,
+      client,
+      sdk,
+      apiKeyName: grant?.name,
+      apiKeyHash: grant?.apiKeyHash,
+      connectedSince,
+      appliedIndex: stream?.appliedIndex ?? reportedIndex,
+      presence,
+      silentMs,
+      ...(faults?.problem !== undefined && { problem: faults.problem }),
+      ...(faults?.failures && { failures: faults.failures }),
+      ...(traits?.fallbackProblem && { fallbackProblem: traits.fallbackProblem }),
+      ...(unreadKeys.length > 0 && { unreadKeys }),
+      ...(doesWork([faults?.baseline]) && { hasWork: true as const }),
+      ...(isShortLived && { isShortLived }),
+      ...(traits?.takesTurns && { takesTurns: true as const }),
+      ...(traits?.takesTurns && faults?.unready && { unready: faults.unready }),
+      ...(presence === 'lost' && traits?.handlesSigterm && { handlesSigterm: true as const }),
+      ...(ignoresKey && { ignoresKey: true as const }),
+    };
   }
 
   #findOrCreate(
@@ -255,6 +258,12 @@ export class InstanceRegistry {
       if (!stream && this.now() - lastSeenAt >= lostAfterMs + lostRetentionMs) entries?.delete(instanceKey);
     if (entries?.size === 0) this.#byProject.delete(projectId);
   }
+}
+
+/** Returns the configs that the instance needs a restart to use, limited to `configKeys` if those are given. */
+function unreadKeysOf({ faults }: InstanceEntry, configKeys: readonly string[] | undefined): readonly string[] {
+  const unreadKeys = faults?.unreadKeys ?? [];
+  return configKeys ? configKeys.filter((key) => unreadKeys.includes(key)) : unreadKeys;
 }
 
 function presenceOf({ stream, hasInvalidKey }: InstanceEntry, silentMs: number): SeenInstance['presence'] {

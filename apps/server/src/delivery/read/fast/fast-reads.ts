@@ -6,7 +6,7 @@ import { requestIdOf } from '../../../common/http/request-id';
 import { closeOnSlowReader } from '../../../common/http/middleware/slow-readers.middleware';
 import { tracing } from '../../../common/tracing';
 import { acceptedCodings } from '../compression/accepted-codings';
-import { readyRepresentation } from '../compression/representation';
+import { readyRepresentation, type SentRepresentation } from '../compression/representation';
 import {
   type CachedResponse,
   contentTypeOf,
@@ -39,13 +39,15 @@ export interface ReadRecorder {
   onResponse(request: IncomingMessage, response: ServerResponse, read: ServedRead): void;
 }
 
+type LimitHeaders = readonly (readonly [name: string, value: string])[];
+
 /** Counts reads against the rate limit of their API key. */
 export interface ReadLimiter {
   /**
    * Counts the read and returns the rate limit headers. If the read might exceed the limit, returns undefined without
    * counting it, and the route decides.
    */
-  tryCount(apiKey: string): readonly (readonly [name: string, value: string])[] | undefined;
+  tryCount(apiKey: string): LimitHeaders | undefined;
 }
 
 /** Notified when a response has been handed to the kernel, or when it will finish later. */
@@ -136,16 +138,40 @@ export class FastReads {
 
   /** Synchronous, so that no log entry is applied between checking the credential and reading. */
   #respond(read: FastRead): void {
+    const { request, response } = read;
+    if (response.destroyed || response.headersSent) return this.#completions.endOnClose(response);
+    if (!this.#tryServe(read)) this.#fallback(request, response);
+  }
+
+  /** Returns false, without having sent anything, if the route must handle the read. */
+  #tryServe(read: FastRead): boolean {
+    const { request, parsed } = read;
+    const { target, keyHash } = parsed;
+    if (!this.source.isServing) return false;
+    const projectId = this.source.projectOfHash(keyHash, target.key);
+    if (projectId === undefined) return false;
+    const cached = this.#findResponse(projectId, target, request);
+    if (!cached) return false;
+    const representation = readyRepresentation(cached, acceptedCodings(request.headers['accept-encoding']));
+    if (!representation) return false;
+    // This check comes last, because it counts the read, and the route would count it again.
+    const limitHeaders = this.limit.tryCount(target.apiKey);
+    if (!limitHeaders) return false;
+    this.#send(read, projectId, cached, representation, limitHeaders);
+    this.#trackCompletion(read.response);
+    return true;
+  }
+
+  /** Writes and records the response. The arguments are separate, so that no read allocates an object for them. */
+  #send(
+    read: FastRead,
+    projectId: string,
+    cached: CachedResponse,
+    representation: SentRepresentation,
+    limitHeaders: LimitHeaders,
+  ): void {
     const { request, response, parsed } = read;
     const { target, keyHash } = parsed;
-    if (response.destroyed || response.headersSent) return this.#completions.endOnClose(response);
-    // Each step needs the result of the previous one. If any has none, the route handles the read.
-    const projectId = this.source.isServing ? this.source.projectOfHash(keyHash, target.key) : undefined;
-    const cached = projectId === undefined ? undefined : this.#findResponse(projectId, target, request);
-    const representation = cached && readyRepresentation(cached, acceptedCodings(request.headers['accept-encoding']));
-    const limitHeaders = representation && this.limit.tryCount(target.apiKey);
-    if (projectId === undefined || !cached || !representation || !limitHeaders)
-      return this.#fallback(request, response);
     (request as RoutedRequest).route = target.route;
     const requestId = requestIdOf(request);
     const matchedEtag = matchEtag(request.headers['if-none-match'], cached.etag, representation.etag);
@@ -172,6 +198,9 @@ export class FastReads {
     tracing()?.recordForResponse(response, 'read barrier', read.startedAt, { 'config_guardian.level': target.level });
     const served = { requestId, projectId, apiKeyHash: keyHash, address, startedAt: read.startedAt };
     this.recorder.onResponse(request, response, served);
+  }
+
+  #trackCompletion(response: ServerResponse): void {
     // The kernel has accepted most responses in full by now.
     if (response.writableLength === 0) return this.#completions.end(response);
     this.#completions.endOnClose(response);

@@ -82,43 +82,61 @@ export function historiesOf(watch: Watch): ReadonlyMap<string, AppHistory> {
   return groupBy(states, ({ app }) => app);
 }
 
+/** A failure for which the change is a suspect decides first, then one that preceded the change, and then the work. */
 export function assessApp(history: AppHistory, watch: Watch): Assessment {
-  const { index, at, keys, until } = watch;
+  const { index, at } = watch;
   const [{ app }] = history;
+  const failures = listRelevantFailures(history, watch);
+  const blamed = failures.filter(({ suspects }) => suspects.includes(index));
+  const failure = blamed.find(isOngoing) ?? blamed.at(-1);
+  if (failure) return assessBlamedFailure(app, failure, index);
+
+  const work = assessWork(history, watch);
+  const prior = failures.findLast((known) => wasFailingAt(known, at));
+  if (!prior) return assessOtherTrouble(history, failures, watch) ?? work;
+  // The work counts as healthy only if the earlier failure is over, and no other has followed or is suspected.
+  const worksWell = !isOngoing(prior) && !hasSuspicion(history, watch) && !hasFailedDuring(failures, watch);
+  return { ...assessPriorFailure(app, prior, index, work), healthyMs: worksWell ? work.healthyMs : 0 };
+}
+
+function listRelevantFailures(history: AppHistory, { index, keys }: Watch): readonly Failure[] {
   // A failure to apply another config is irrelevant, unless this change is one of its suspects.
   const isRelevant = (failure: Failure): boolean =>
     affectsWholeApp(failure) || failure.suspects.includes(index) || keys.some((key) => key === failure.key);
-  const failures = history.flatMap((state) => state.failures).filter(isRelevant);
+  return history.flatMap((state) => state.failures).filter(isRelevant);
+}
 
-  const blamed = failures.filter(({ suspects }) => suspects.includes(index));
-  const failure = blamed.find(isOngoing) ?? blamed.at(-1);
-  if (failure) {
-    const message = describeFailure(app, failure, index) + adviseOn(failure) + describeRecovery(failure);
-    return { state: isOngoing(failure) ? 'worse' : 'recovered', message, healthyMs: 0, failure };
-  }
-
-  const work = assessWork(history, watch);
+/** Returns whether the app's latest state has a suspicion that began before the end of the watch. */
+function hasSuspicion(history: AppHistory, { until }: Watch): boolean {
   const suspectedSince = history.at(-1)?.suspectedSince;
-  const hasSuspicion = suspectedSince !== undefined && suspectedSince <= until;
-  const hasFailedLater = failures.some(({ onsetAt }) => at <= onsetAt && onsetAt <= until);
-  const prior = failures.findLast((known) => wasFailingAt(known, at));
-  if (prior) {
-    // The work counts as healthy only if the earlier failure is over, and no other has followed or is suspected.
-    const worksWell = !isOngoing(prior) && !hasSuspicion && !hasFailedLater;
-    return { ...assessPriorFailure(app, prior, index, work), healthyMs: worksWell ? work.healthyMs : 0 };
-  }
+  return suspectedSince !== undefined && suspectedSince <= until;
+}
 
+const hasFailedDuring = (failures: readonly Failure[], { at, until }: Watch): boolean =>
+  failures.some(({ onsetAt }) => at <= onsetAt && onsetAt <= until);
+
+function assessBlamedFailure(app: string, failure: Failure, index: number): Assessment {
+  const message = describeFailure(app, failure, index) + adviseOn(failure) + describeRecovery(failure);
+  return { state: isOngoing(failure) ? 'worse' : 'recovered', message, healthyMs: 0, failure };
+}
+
+/**
+ * Returns an inconclusive result if the app has shown trouble since the change, although the change is not a suspect.
+ * Its good work then does not show that the change is harmless.
+ */
+function assessOtherTrouble(history: AppHistory, failures: readonly Failure[], watch: Watch): Assessment | undefined {
+  const [{ app }] = history;
   // A change is a less likely cause of a failure if the app worked well with it first.
-  const lessLikelyFor = failures.findLast(({ lessLikely }) => lessLikely?.includes(index));
+  const lessLikelyFor = failures.findLast(({ lessLikely }) => lessLikely?.includes(watch.index));
   if (lessLikelyFor) return { ...inconclusive('unknown', describeLessLikely(app)), failure: lessLikelyFor };
-  if (hasFailedLater)
+  if (hasFailedDuring(failures, watch))
     return inconclusive(undecidedStateOf(watch), `${app} began to fail later, but this change is not a suspect.`);
-  if (hasSuspicion) {
+  if (hasSuspicion(history, watch)) {
     // A suspicion can still get its verdict after the ten minutes, for as long as the watch is open.
     const state = watch.isOpen ? 'watching' : 'unknown';
     return inconclusive(state, `${app} shows signs of a failure, but too few for a verdict.`);
   }
-  return work;
+  return undefined;
 }
 
 const inconclusive = (state: UndecidedState, message: string): Assessment =>
@@ -164,48 +182,64 @@ function findPendingKeys(app: string, watch: Watch): readonly string[] {
 
 /** Decides whether the app has done enough good work with the change, regardless of its failures. */
 function assessWork(history: AppHistory, watch: Watch): Assessment {
-  // `before` and `earlierRates` describe the app's work before the first window.
-  const [{ app, before, earlierRates }] = history;
-  const { isRunning, at, until } = watch;
+  // `before` has the app's work before the first window.
+  const [{ app, before }] = history;
   const periods = history.flatMap(({ work }) => work);
-  const { count, healthyMs } = sumCountedWork(periods, watch, { from: at, to: until });
+  const { count, healthyMs } = sumCountedWork(periods, watch, { from: watch.at, to: watch.until });
   const pendingKeys = findPendingKeys(app, watch);
   // A process can report a little work before a node has told it which configs have changed, and so before it reports
   // one as pending. Work of up to three report intervals (`maxLiveAgeMs`) does not show that it has tried the change.
   const hasHardlyWorked = count < minSampleSize || healthyMs <= maxLiveAgeMs;
-  if (pendingKeys.length > 0 && hasHardlyWorked) {
-    const takesTurns = history.at(-1)?.gate !== undefined;
-    const message = takesTurns
-      ? `${app} restarts in turns, and has not worked with this change yet.`
-      : `${app} read ${listNames(pendingKeys)} only at startup, and has not tried this change. Restart it.`;
-    // If the change was replaced, the app waits for the later one, and may well have tried this one.
-    return cannotTell(undecidedStateOf(watch), findReplacement(watch) ?? { reason: 'not-read', message });
-  }
+  if (pendingKeys.length > 0 && hasHardlyWorked) return assessPendingApp(history, pendingKeys, watch);
 
-  // An idle app is optional, except just after its restart: it must first show that it does not crash at startup.
-  const isStarting = watch.isRestart && (watch.windows.at(-1)?.observedUntil ?? at) - at < startupMs;
+  const isOptional = mayBeIdle(history, watch);
+  if (!before && periods.length === 0) {
+    const message = `${app} has reported no requests or jobs. An agent needs --count-requests, or a --metrics page with a request metric.`;
+    return { ...tooLittleWork(watch, message), isOptional };
+  }
+  if (count < minSampleSize) {
+    const message = `${app} has handled too few requests or jobs to tell. Refusals do not count.`;
+    return { ...tooLittleWork(watch, message), isOptional };
+  }
+  return { ...assessHealthyTime(app, healthyMs, watch), isOptional };
+}
+
+const tooLittleWork = (watch: Watch, message: string): Assessment =>
+  cannotTell(undecidedStateOf(watch), { reason: 'too-little-work', message });
+
+/** Describes an app that needs a restart to use the change. */
+function assessPendingApp(history: AppHistory, pendingKeys: readonly string[], watch: Watch): Assessment {
+  const [{ app }] = history;
+  const takesTurns = history.at(-1)?.gate !== undefined;
+  const message = takesTurns
+    ? `${app} restarts in turns, and has not worked with this change yet.`
+    : `${app} read ${listNames(pendingKeys)} only at startup, and has not tried this change. Restart it.`;
+  // If the change was replaced, the app waits for the later one, and may well have tried this one.
+  return cannotTell(undecidedStateOf(watch), findReplacement(watch) ?? { reason: 'not-read', message });
+}
+
+/**
+ * An app may be idle if it was not busy before the first window. That does not apply just after its restart: it must
+ * first show that it does not crash at startup.
+ */
+function mayBeIdle([{ earlierRates }]: AppHistory, { isRestart, windows, at }: Watch): boolean {
+  const observedMs = (windows.at(-1)?.observedUntil ?? at) - at;
+  const isStarting = isRestart && observedMs < startupMs;
   const isBusy = (earlierRates?.responses ?? 0) >= busyRate;
-  const isOptional = !isStarting && !isBusy;
-  const tooLittleWork = (message: string): Assessment => ({
-    ...cannotTell(undecidedStateOf(watch), { reason: 'too-little-work', message }),
-    isOptional,
-  });
-  if (!before && periods.length === 0)
-    return tooLittleWork(
-      `${app} has reported no requests or jobs. An agent needs --count-requests, or a --metrics page with a request metric.`,
-    );
-  if (count < minSampleSize)
-    return tooLittleWork(`${app} has handled too few requests or jobs to tell. Refusals do not count.`);
+  return !isStarting && !isBusy;
+}
+
+/** Decides for an app that has handled enough requests or jobs, by how long it has worked well. */
+function assessHealthyTime(app: string, healthyMs: number, watch: Watch): Assessment {
   const event = watch.isRestart ? 'the restart that first used this change' : 'the change';
   const period = watch.isRestart ? `since ${event}` : 'of the ten minutes';
   const message = `${app} has worked normally for ${Math.floor(healthyMs / 1_000)} s ${period}.`;
-  if (isRunning) return { state: 'watching', message, healthyMs, isOptional };
-  if (healthyMs < minHealthyMs) return { ...tooLittleWork(message), healthyMs };
+  if (watch.isRunning) return { state: 'watching', message, healthyMs };
+  if (healthyMs < minHealthyMs) return { ...tooLittleWork(watch, message), healthyMs };
   return {
     state: 'no-harm-seen',
     message: `${app} had no lasting failure after ${event}.`,
     // The last reports may arrive after the window has closed, so a nearly complete watch is rounded up.
     healthyMs: watchMs - healthyMs <= maxLiveAgeMs ? watchMs : healthyMs,
-    isOptional,
   };
 }

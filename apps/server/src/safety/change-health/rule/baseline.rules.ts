@@ -98,37 +98,52 @@ export const withBaseline = (context: AppContext, latest: Counters): WatchedApp 
 
 /** Takes each signal's baseline once, from the first reports that have one. */
 function takeMissingBaselines(context: AppContext): WatchedApp {
-  const { app, window, processes, restarts } = context;
+  const { app, window, processes } = context;
+  const earlier = listEarlierCounts(processes, context);
+  const missing = findSignalsWithoutBaseline(earlier, context);
+  if (missing.length === 0) return app;
+
+  const justBefore = { from: window.startedAt - counterPeriods.recentMs, to: window.startedAt };
+  const warmProcesses = processes.filter((process) => !mayBeCold(process, justBefore));
+  const warm = listEarlierCounts(warmProcesses, context);
+  const measured = missing.reduce((known, signal) => withSignalBaseline(known, signal, earlier, warm), app);
+  // `recent` covers the 20 s before the newest change, and so shows whether an outage in the baseline had ended by
+  // then.
   const reported = processes.flatMap(({ report }) => (report?.window === window.id ? (report.counters ?? []) : []));
-  const listCounts = (some: readonly WatchedProcess[]): readonly Counters[] =>
-    some.flatMap((process) => earlierCountsOf(process, context) ?? []).filter(({ seconds }) => seconds > 0);
-  const earlier = listCounts(processes);
+  const recent = reported.map((counters) => counters.recent);
+  return lowerBaseline(measured, recent, minSampleSize);
+}
+
+const listEarlierCounts = (processes: readonly WatchedProcess[], context: AppContext): readonly Counters[] =>
+  processes.flatMap((process) => earlierCountsOf(process, context) ?? []).filter(({ seconds }) => seconds > 0);
+
+function findSignalsWithoutBaseline(earlier: readonly Counters[], { app, restarts }: AppContext): readonly string[] {
   // An app that had just started at the change may have enough events by its restart. So a restart takes the baseline
   // again for the signals that have no rate yet.
   const knownBySignal = restarts.length > 0 ? app.earlierRates : app.before;
   const known = Object.keys(knownBySignal ?? {});
-  const missing = signalsIn(earlier, known).filter((signal) => !known.includes(signal));
-  if (missing.length === 0) return app;
+  return signalsIn(earlier, known).filter((signal) => !known.includes(signal));
+}
 
-  const justBefore = { from: window.startedAt - counterPeriods.recentMs, to: window.startedAt };
-  const warm = listCounts(processes.filter((process) => !mayBeCold(process, justBefore)));
-  const before = { ...app.before };
-  const earlierShares = { ...app.earlierShares };
-  const earlierRates = { ...app.earlierRates };
-  for (const signal of missing) {
-    const work = sumWork(signal, earlier);
-    // The last argument is the app's existing baseline, which is empty because it is being taken here.
-    const { badPerEvent, goodRate } = baselineOf(signal, work, {});
-    before[signal] = { all: work.all, bad: work.bad };
-    // Cold starts can be all the work so far, and must not excuse an outage.
-    const maxShare = Math.max(maxOwnShare, baselineOf(signal, sumWork(signal, warm), {}).badPerEvent);
-    earlierShares[signal] = isFailureSignal(signal) ? Math.min(badPerEvent, maxShare) : badPerEvent;
-    if (goodRate !== undefined) earlierRates[signal] = goodRate;
-  }
-  // `recent` covers the 20 s before the newest change, and so shows whether an outage in the baseline had ended by
-  // then.
-  const recent = reported.map((counters) => counters.recent);
-  return lowerBaseline({ ...app, before, earlierShares, earlierRates }, recent, minSampleSize);
+/** Sets one signal's baseline. `earlier` has the counts of all processes, and `warm` omits those that may be cold. */
+function withSignalBaseline(
+  app: WatchedApp,
+  signal: string,
+  earlier: readonly Counters[],
+  warm: readonly Counters[],
+): WatchedApp {
+  const work = sumWork(signal, earlier);
+  // The last argument is the app's existing baseline, which is empty because it is being taken here.
+  const { badPerEvent, goodRate } = baselineOf(signal, work, {});
+  // Cold starts can be all the work so far, and must not excuse an outage.
+  const maxShare = Math.max(maxOwnShare, baselineOf(signal, sumWork(signal, warm), {}).badPerEvent);
+  const share = isFailureSignal(signal) ? Math.min(badPerEvent, maxShare) : badPerEvent;
+  return {
+    ...app,
+    before: { ...app.before, [signal]: { all: work.all, bad: work.bad } },
+    earlierShares: { ...app.earlierShares, [signal]: share },
+    earlierRates: { ...app.earlierRates, ...(goodRate !== undefined && { [signal]: goodRate }) },
+  };
 }
 
 /**

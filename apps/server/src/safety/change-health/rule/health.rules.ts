@@ -98,11 +98,6 @@ export function healthOf(
   const deciding = selectDeciding(all);
   const [first] = deciding;
   if (!first) return undefined;
-  const failures = all
-    .flatMap(({ failure }) => failure ?? [])
-    .filter(({ suspects, lessLikely }) => suspects.includes(index) || lessLikely?.includes(index));
-  const suspects = new Set(failures.flatMap((failure) => failure.suspects));
-  const lessLikely = new Set(failures.flatMap((failure) => failure.lessLikely ?? []));
   const wereFailing = all.filter(({ state }) => state === 'failing-before');
   // The change is credited with ending a failure only if every app that was failing before it has recovered.
   const hasEndedFailure = first.state === 'failing-before' && wereFailing.every(({ endedFailure }) => endedFailure);
@@ -111,12 +106,27 @@ export function healthOf(
     reason: first.reason,
     endedFailure: hasEndedFailure || undefined,
     until: Math.max(...all.map(({ watch }) => watch.until)),
-    suspects: [...suspects].slice(0, maxSuspects),
-    lessLikely: [...lessLikely].filter((other) => !suspects.has(other)).slice(0, maxSuspects),
+    ...listPossibleCauses(all, index),
     apps: all.flatMap(toAppHealth),
     healthyMs: Math.min(...deciding.map(({ healthyMs }) => healthyMs)),
     // A result that rests on good work also names the apps that had too little.
     message: first.message + (first.healthyMs > 0 ? describeUnmeasured(all) : ''),
+  };
+}
+
+/** Lists the possible causes of all failures that the change with this index may have caused. */
+function listPossibleCauses(
+  findings: readonly Finding[],
+  index: number,
+): Pick<ChangeHealth, 'suspects' | 'lessLikely'> {
+  const failures = findings
+    .flatMap(({ failure }) => failure ?? [])
+    .filter(({ suspects, lessLikely }) => suspects.includes(index) || lessLikely?.includes(index));
+  const suspects = new Set(failures.flatMap((failure) => failure.suspects));
+  const lessLikely = new Set(failures.flatMap((failure) => failure.lessLikely ?? []));
+  return {
+    suspects: [...suspects].slice(0, maxSuspects),
+    lessLikely: [...lessLikely].filter((other) => !suspects.has(other)).slice(0, maxSuspects),
   };
 }
 

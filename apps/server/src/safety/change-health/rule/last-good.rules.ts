@@ -67,15 +67,25 @@ function addUntested(known: readonly UntestedChange[], added: readonly NotedChan
  * busy config displaces no other.
  */
 function limitUntested(changes: readonly UntestedChange[]): readonly UntestedChange[] {
+  const needed = changes.length <= maxUntested ? changes : selectNewestAndFirstOfConfig(changes);
+  return limitKeyBytes(needed.slice(-maxUntested));
+}
+
+function selectNewestAndFirstOfConfig(changes: readonly UntestedChange[]): readonly UntestedChange[] {
   const seenKeys = new Set<string>();
-  const needed = changes.filter(({ keys }, position) => {
+  return changes.filter(({ keys }, position) => {
     const isFirstOfConfig = keys.some((key) => !seenKeys.has(key));
     for (const key of keys) seenKeys.add(key);
-    return isFirstOfConfig || changes.length <= maxUntested || changes.length - position <= maxUntested / 2;
+    const isInNewestHalf = changes.length - position <= maxUntested / 2;
+    return isFirstOfConfig || isInNewestHalf;
   });
+}
+
+/** Keeps the newest changes whose keys fit in `maxUntestedKeyBytes`, and at least one. */
+function limitKeyBytes(changes: readonly UntestedChange[]): readonly UntestedChange[] {
   const kept: UntestedChange[] = [];
   let keyBytes = 0;
-  for (const change of needed.slice(-maxUntested).toReversed()) {
+  for (const change of changes.toReversed()) {
     keyBytes += change.keys.join('').length;
     if (kept.length > 0 && keyBytes > maxUntestedKeyBytes) break;
     kept.unshift(change);
@@ -100,48 +110,77 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   return {
     app: app.app,
     index: Math.max(lastGoodOf(window, app.app).index, examined?.index ?? 0, fixIndex),
-    // The newest change is decided first, because an older one can stay untested with its successor.
-    untested: addUntested(untested, unlisted).reduceRight<readonly UntestedChange[]>(
-      (later, change) => [keepIfUntested(change, { later, fixIndex, signsSince }, context), later].flat(),
-      [],
-    ),
+    untested: selectStillUntested(addUntested(untested, unlisted), { fixIndex, signsSince }, context),
   };
 }
 
 interface TestFacts {
-  /** The newer changes that stay untested, oldest first. */
-  readonly later: readonly UntestedChange[];
   /** The log index of the newest change after which the app has recovered, or 0. */
   readonly fixIndex: number;
   readonly signsSince: number | undefined;
 }
 
-/**
- * Returns the change if it stays untested, or an empty list if it becomes one of the last good values. The first rule
- * that applies decides. A change's successor is the next untested change of one of its configs.
- */
-function keepIfUntested(
-  change: UntestedChange,
-  { later, fixIndex, signsSince }: TestFacts,
+/** Returns the changes that stay untested, oldest first. The others become part of the last good values. */
+function selectStillUntested(
+  changes: readonly UntestedChange[],
+  facts: TestFacts,
   context: AppContext,
-): UntestedChange | [] {
-  const { window, app, untested, now } = context;
-  const successor = untested.find(
-    ({ index, keys }) => index > change.index && keys.some((key) => change.keys.includes(key)),
-  );
-  const untestedSuccessor = later.find(({ index }) => index === successor?.index);
-  // A doubtful change that was replaced stays untested with its successor. Restore would otherwise return to it.
-  if (isSuspectIn(app, change) || (untestedSuccessor && wasSuspectAt(change, untestedSuccessor, app))) return change;
-  if (isHiddenByFix(change, context)) return { ...change, hiddenUntil: now };
+): readonly UntestedChange[] {
+  const kept: UntestedChange[] = [];
+  // The newest change is decided first, because an older one can stay untested with its successor.
+  for (const change of changes.toReversed()) {
+    const successor = findSuccessor(change, context);
+    const untestedSuccessor = kept.find(({ index }) => index === successor?.index);
+    const decision =
+      decideOnEvidence(change, untestedSuccessor, facts, context) ?? decideOnTime(change, facts, context);
+    if (decision.kind === 'untested') kept.unshift(decision.change);
+  }
+  return kept;
+}
+
+/** A change's successor is the next untested change of one of its configs. */
+const findSuccessor = (change: UntestedChange, { untested }: AppContext): UntestedChange | undefined =>
+  untested.find(({ index, keys }) => index > change.index && keys.some((key) => change.keys.includes(key)));
+
+/** A change either becomes one of the last good values, or stays untested, possibly with updated fields. */
+type Decision = { readonly kind: 'last-good' } | { readonly kind: 'untested'; readonly change: UntestedChange };
+
+const becomesLastGood: Decision = { kind: 'last-good' };
+const staysUntested = (change: UntestedChange): Decision => ({ kind: 'untested', change });
+
+/**
+ * Decides from the app's failures and work. The first rule that applies decides, and the result is undefined if none
+ * does. `untestedSuccessor` is the change's successor, if that stays untested.
+ */
+function decideOnEvidence(
+  change: UntestedChange,
+  untestedSuccessor: UntestedChange | undefined,
+  { fixIndex, signsSince }: TestFacts,
+  context: AppContext,
+): Decision | undefined {
+  const { window, app, now } = context;
+  if (isSuspectIn(app, change)) return staysUntested(change);
+  // Suppose that A breaks the app, and B replaces A during that failure. If A became a last good value while B is
+  // untested, a Restore of B would return to A.
+  if (untestedSuccessor && wasSuspectAt(change, untestedSuccessor, app)) return staysUntested(change);
+  if (isHiddenByFix(change, context)) return staysUntested({ ...change, hiddenUntil: now });
+
   const wasPartOfRecovery = change.index <= fixIndex && !change.isPending && hasWorked(change, context);
-  if (wasPartOfRecovery) return [];
-  if (untestedSuccessor && wasReplacedDuringSigns(change, untestedSuccessor, window)) return change;
-  if (hasDoneGoodWork(change, app, signsSince ?? now)) return [];
-  // The remaining rules rest on time alone, which proves nothing during signs of a failure, or before a restart.
-  if (signsSince !== undefined || change.isPending) return change;
-  const ageMs = now - (change.hiddenUntil ?? change.restartedAt ?? change.at);
-  if (ageMs >= minTestMs && isUpWithoutCounts(context)) return [];
-  return ageMs < watchMs ? change : endWatch(change, context);
+  if (wasPartOfRecovery) return becomesLastGood;
+
+  // As above, but B replaced A before the signs of a failure had become a verdict.
+  if (untestedSuccessor && wasReplacedDuringSigns(change, untestedSuccessor, window)) return staysUntested(change);
+  if (hasDoneGoodWork(change, app, signsSince ?? now)) return becomesLastGood;
+  return undefined;
+}
+
+/** Decides for a change with too little evidence either way, from how long the app has run with it. */
+function decideOnTime(change: UntestedChange, { signsSince }: TestFacts, context: AppContext): Decision {
+  // Time proves nothing during signs of a failure, or before a restart.
+  if (signsSince !== undefined || change.isPending) return staysUntested(change);
+  const ageMs = context.now - (change.hiddenUntil ?? change.restartedAt ?? change.at);
+  if (ageMs >= minTestMs && isUpWithoutCounts(context)) return becomesLastGood;
+  return ageMs < watchMs ? staysUntested(change) : endWatch(change, context);
 }
 
 /** Returns whether the change was the suspect of a failure that had not ended when its successor was made. */
@@ -181,9 +220,10 @@ const isUpWithoutCounts = (context: AppContext): boolean =>
   !countsRequests(context) && !context.processes.some(({ isConnected, hasProblem }) => isConnected && hasProblem);
 
 /** A change that got too little work stops being a possible suspect, unless further processes have yet to try it. */
-function endWatch(change: UntestedChange, { processes, now }: AppContext): UntestedChange | [] {
+function endWatch(change: UntestedChange, { processes, now }: AppContext): Decision {
   const isLacking = processes.some((process) => process.isConnected && !hasChange(valuesOf(process, now), change));
-  return isLacking && change.restartedAt !== undefined ? { ...change, isPending: true, restartedAt: undefined } : [];
+  const awaitsMoreRestarts = isLacking && change.restartedAt !== undefined;
+  return awaitsMoreRestarts ? staysUntested({ ...change, isPending: true, restartedAt: undefined }) : becomesLastGood;
 }
 
 /** When a window closes, only the changes that wait for a restart remain untested. */

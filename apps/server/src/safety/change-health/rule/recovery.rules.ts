@@ -167,18 +167,21 @@ function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, 
   return streak?.isProven ? streak.since : undefined;
 }
 
+function endFailure(failure: Failure, recoveredAt: number, context: AppContext): Failure {
+  const recovered = { ...failure, recoveringSince: undefined, recoveredAt };
+  // This change may be the fix.
+  const lastChangeDuringFailure = listArrivals(context).findLast(
+    ({ at, index }) => wasFailingAt(recovered, at) && !failure.suspects.includes(index),
+  );
+  return { ...recovered, recoveredAfter: lastChangeDuringFailure?.index };
+}
+
 /** Returns the app with the recoveries that are now proven. It is the same object if there are none. */
 export function withRecoveries(context: AppContext, view: AppView, streaks: Streaks): WatchedApp {
   const { app, now } = context;
   const failures = app.failures.map((failure) => {
     const recoveredAt = isOngoing(failure) ? findRecoveryTime(failure, context, view, streaks) : undefined;
-    if (recoveredAt === undefined) return failure;
-    const recovered = { ...failure, recoveringSince: undefined, recoveredAt };
-    // This change may be the fix.
-    const lastChangeDuringFailure = listArrivals(context).findLast(
-      ({ at, index }) => wasFailingAt(recovered, at) && !failure.suspects.includes(index),
-    );
-    return { ...recovered, recoveredAfter: lastChangeDuringFailure?.index };
+    return recoveredAt === undefined ? failure : endFailure(failure, recoveredAt, context);
   });
   const justEnded = failures.filter((failure) => !app.failures.includes(failure));
   if (justEnded.length === 0) return app;

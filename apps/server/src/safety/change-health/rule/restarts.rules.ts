@@ -38,21 +38,34 @@ export function followRestarts(
 ): { readonly untested: readonly UntestedChange[]; readonly restarts: readonly Restart[] } {
   if (changes.length === 0) return { untested: changes, restarts: [] };
   const pendingKeys = pendingKeysOfApp(starts.processes);
-  const untested: UntestedChange[] = [];
-  const restarts: Restart[] = [];
-  for (const change of changes) {
-    const isLacking = isLackedBySome(change, starts.processes, pendingKeys);
-    const needsRestart = isLacking || change.isPending || change.restartedAt !== undefined;
-    const startTimes = needsRestart ? findStartTimes(change, starts) : [];
-    const restartedAt = change.restartedAt ?? (startTimes.length > 0 ? Math.min(...startTimes) : undefined);
-    // A change also stops waiting without a restart, as when it is undone.
-    const isStillWaiting = isLacking || (change.isPending && !isUsedBySome(change, starts));
-    untested.push({ ...change, restartedAt, isPending: (restartedAt === undefined && isStillWaiting) || undefined });
-    if (restartedAt === undefined || startTimes.length === 0) continue;
-    const { index, at, keys } = change;
-    restarts.push({ app: starts.app, change: { index, at, keys }, at: restartedAt, lastAt: Math.max(...startTimes) });
+  const followed = changes.map((change) => followChange(change, starts, pendingKeys));
+  return {
+    untested: followed.map(({ change }) => change),
+    restarts: followed.flatMap(({ restart }) => restart ?? []),
+  };
+}
+
+/** Returns the updated change, and its restart if a service has recently started with it. */
+function followChange(
+  change: UntestedChange,
+  starts: AppStarts,
+  pendingKeys: ReadonlySet<string>,
+): { readonly change: UntestedChange; readonly restart?: Restart } {
+  const isLacking = isLackedBySome(change, starts.processes, pendingKeys);
+  const wasRestarted = change.restartedAt !== undefined;
+  const needsRestart = isLacking || change.isPending || wasRestarted;
+  const startTimes = needsRestart ? findStartTimes(change, starts) : [];
+  if (startTimes.length > 0) {
+    const { index, at, keys, restartedAt = Math.min(...startTimes) } = change;
+    return {
+      change: { ...change, restartedAt, isPending: undefined },
+      restart: { app: starts.app, change: { index, at, keys }, at: restartedAt, lastAt: Math.max(...startTimes) },
+    };
   }
-  return { untested, restarts };
+  // A change also stops waiting without a restart, as when it is undone.
+  const isStillWaiting = isLacking || (change.isPending && !isUsedBySome(change, starts));
+  const isPending = !wasRestarted && isStillWaiting;
+  return { change: { ...change, restartedAt: change.restartedAt, isPending: isPending || undefined } };
 }
 
 /** Returns whether a process has been running without the change since its publication. */
@@ -84,14 +97,16 @@ function findStartTimes(change: UntestedChange, { processes, failedRestarts, now
   const isRecent = (at: number): boolean => at > change.at && now - at <= maxOpeningDelayMs;
   const byInstance = groupBy(processes, ({ instance }) => instance);
   const started = processes.flatMap((process) => {
+    const startsWithChange = (at: number): boolean =>
+      isRecent(at) && hasChange(valuesOf(process, at + loadToleranceMs), change);
+    if (process.isAgent) {
+      const loadTimes = process.loads?.map(({ at }) => at) ?? [process.startedAt];
+      return loadTimes.filter((at) => startsWithChange(at) && !isInRollout(process, at));
+    }
+    if (!startsWithChange(process.startedAt) || !hadTimeToReport(process, now)) return [];
     const peers = (byInstance.get(process.instance) ?? []).filter(({ isAgent }) => !isAgent);
     // A side process, such as a cron job, runs alongside the service, so its start is no restart.
-    const isServiceStart = (): boolean => hadTimeToReport(process, now) && !isSideProcess(process, peers);
-    const times = process.isAgent && process.loads ? process.loads.map(({ at }) => at) : [process.startedAt];
-    return times
-      .filter((at) => isRecent(at) && (process.isAgent || isServiceStart()))
-      .filter((at) => hasChange(valuesOf(process, at + loadToleranceMs), change))
-      .filter((at) => !isInRollout(process, process.isAgent ? at : now));
+    return isSideProcess(process, peers) || isInRollout(process, now) ? [] : [process.startedAt];
   });
   // An application can fail in its turn before it has connected.
   const failed = failedRestarts.filter(({ key, index }) => index >= change.index && change.keys.includes(key));

@@ -62,12 +62,19 @@ export function countsRequests({ app, processes }: AppContext): boolean {
   return [...Object.keys(app.before ?? {}), ...reported].some(isResponsesOrOutcomes);
 }
 
+/** Orders the values that processes run. Newer values get a higher number, and equally new ones the same. */
+type ValuesOrder = (values: RunningValues) => number;
+
+/** Orders values by the log index up to which they have all the changes. Those that lack none come last. */
+const orderByChanges =
+  (changes: readonly NotedChange[]): ValuesOrder =>
+  (values) =>
+    findMissingChanges(values, changes).index ?? Infinity;
+
 export function takeSamples(context: AppContext, previousReports: LastReports): StepWork {
   const { window, processes, now } = context;
   const changes = [...context.untested, ...context.restarts.map(({ change }) => change), ...context.changes];
-  // Orders the values that processes run: the log index up to which they have all changes, or Infinity if they lack
-  // none.
-  const indexOf = (values: RunningValues): number => findMissingChanges(values, changes).index ?? Infinity;
+  const indexOf = orderByChanges(changes);
   // A process without a report may not have told its pending configs yet.
   const running = processes
     .filter(({ isConnected, report, loads }) => isConnected && (report ?? loads))
@@ -83,15 +90,27 @@ export function takeSamples(context: AppContext, previousReports: LastReports): 
   const judgedWork = newWork.filter(
     ({ process, from, at }) => !isInRollout(process, at) && !hadCandidate(process, from),
   );
-  // The scorecards also score the samples that are not `isPending` on their own, so that the others cannot dilute their
-  // failures. Normally, those samples are the ones with the newest values. But if some untested values mostly fail
-  // (`failingIndex`), their samples are scored on their own instead, even after an undo that needs a restart.
+  const samples = toSamples(judgedWork, indexOf, context);
+  const until = Math.max(window.startedAt, ...judgedWork.map(({ at }) => at));
+  const goodWork = newWork.flatMap((item) => toGoodWork(item, changes));
+  return { running, newWork, judgedWork, samples, until, goodWork, lastReports };
+}
+
+/**
+ * The scorecards also score the samples that are not `isPending` on their own, so that the others cannot dilute their
+ * failures. Normally, those are the samples with the newest values.
+ *
+ * But suppose that one instance restarts with a bad change, which is then undone. Until it restarts again, it fails
+ * with values that are not the newest. So if some untested values mostly fail (`failingIndex`), their samples are
+ * scored on their own instead.
+ */
+function toSamples(judgedWork: readonly NewWork[], indexOf: ValuesOrder, context: AppContext): readonly Sample[] {
   const runsUntested = ({ values }: NewWork): boolean => context.untested.some((change) => hasChange(values, change));
   const workByValues = groupBy(judgedWork.filter(runsUntested), ({ values }) => indexOf(values));
   const [failingIndex] = [...workByValues].find(([, items]) => hasMostlyFailed(sumRequests(items))) ?? [];
   // A process's own counts from before the window may include an outage, which must not look normal. So `before` is
   // empty, and the work is compared only with the app's baseline.
-  const samples = judgedWork.map(({ process: { instance, group }, work, values, isBehind }): Sample => ({
+  return judgedWork.map(({ process: { instance, group }, work, values, isBehind }): Sample => ({
     instance,
     group,
     isHolder: true,
@@ -99,9 +118,6 @@ export function takeSamples(context: AppContext, previousReports: LastReports): 
     before: noCounters,
     work,
   }));
-  const until = Math.max(window.startedAt, ...judgedWork.map(({ at }) => at));
-  const goodWork = newWork.flatMap((item) => toGoodWork(item, changes));
-  return { running, newWork, judgedWork, samples, until, goodWork, lastReports };
 }
 
 /** Compares the work with the app's baseline. */

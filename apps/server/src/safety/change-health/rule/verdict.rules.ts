@@ -90,42 +90,70 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
   const context = { ...input, app: withBaseline(input, previous.latestWork.total) };
   // The view is the input of the rules in ../../judging.
   const view = toAppView(context, previous.poolStarts);
-  const work = takeSamples(context, previous.lastReports);
-  const runningIndexes = findRunningIndexes(previous.runningIndexes, work, context);
-  const step = {
-    ...work,
-    priorFailures: findPriorFailures(context),
-    hasNewChange: runningIndexes.some((index) => !previous.runningIndexes.includes(index)),
-  };
+  const { step, runningIndexes } = measureStep(context, previous);
   const latestWork = stepLatestWork(previous.latestWork, step.newWork, context);
   const recentCounts = stepRecentCounts(previous.recentCounts, step.newWork, context);
-  const allTracks = stepTracks(previous.tracks, context, view, step);
-  // The good work of the other instances proves no recovery while one still fails, or is down.
-  const hasFailingInstance = [...latestWork.failingInstances.keys()].some((name) => name !== context.app.outlier);
-  const streaks: Streaks = hasFailingInstance ? new Map() : stepStreaks(previous.streaks, context.app, view, step);
 
+  const { app, tracks, streaks } = updateFailures(context, view, step, { ...previous, latestWork });
+  const next = { ...context, app: { ...app, workedAt: latestWork.workedAt } };
+  const isSuspected =
+    tracks.some((track) => isSuspectedNow(track, view)) || inheritedSuspicionOf(context) !== undefined;
+  return {
+    app: { ...next.app, gate: toGate(next, latestWork, recentCounts, isSuspected) },
+    lastGood: advanceLastGood(next, findOngoingSignsSince(app, tracks, context.now)),
+    ledger: { ...previous, lastReports: step.lastReports, tracks, streaks, runningIndexes, latestWork, recentCounts },
+  };
+}
+
+/** Returns the work since the previous step, and the untested changes that run now. */
+function measureStep(
+  context: AppContext,
+  previous: AppLedger,
+): { readonly step: TrackStep; readonly runningIndexes: readonly number[] } {
+  const work = takeSamples(context, previous.lastReports);
+  const runningIndexes = findRunningIndexes(previous.runningIndexes, work, context);
+  const priorFailures = findPriorFailures(context);
+  const hasNewChange = runningIndexes.some((index) => !previous.runningIndexes.includes(index));
+  return { step: { ...work, priorFailures, hasNewChange }, runningIndexes };
+}
+
+/**
+ * Ends the failures from which the app has recovered or, if there are none, looks for new ones. The ledger has the
+ * `tracks` and `streaks` of the previous step, and the `latestWork` of this one.
+ */
+function updateFailures(
+  context: AppContext,
+  view: AppView,
+  step: TrackStep,
+  ledger: Pick<AppLedger, 'tracks' | 'streaks' | 'latestWork'>,
+): Pick<AppLedger, 'tracks' | 'streaks'> & { readonly app: WatchedApp } {
+  const allTracks = stepTracks(ledger.tracks, context, view, step);
+  // The good work of the other instances proves no recovery while one still fails, or is down.
+  const hasFailingInstance = [...ledger.latestWork.failingInstances.keys()].some(
+    (name) => name !== context.app.outlier,
+  );
+  const streaks: Streaks = hasFailingInstance ? new Map() : stepStreaks(ledger.streaks, context.app, view, step);
   const recovered = hasFailingInstance ? context.app : withRecoveries(context, view, streaks);
   const hasRecovered = recovered !== context.app;
+
   // The tracks of a failure that is over are dropped, so that they do not raise it again. Symptoms wait for the next
   // step, because `view` still has the crashes from before the recovery.
   const tracks = hasRecovered ? allTracks.filter(isDeteriorating) : allTracks;
   const judged = hasRecovered ? recovered : judgeSymptoms(context, view, tracks, step);
-
   const failures = judged.failures.map((failure) => withRecoveryStart(failure, streaks, context, step));
-  const next = { ...context, app: { ...judged, failures, workedAt: latestWork.workedAt } };
-  const isSuspected =
-    tracks.some((track) => isSuspectedNow(track, view)) || inheritedSuspicionOf(context) !== undefined;
-  const signsSince = earliestOf([
-    judged.suspectedSince,
-    ...failures.filter((it) => isOngoing(it) && affectsWholeApp(it)).map(({ onsetAt }) => onsetAt),
-    ...tracks.map((track) => ongoingOnsetOf(track, context.now)),
-  ]);
-  return {
-    app: { ...next.app, gate: toGate(next, latestWork, recentCounts, isSuspected) },
-    lastGood: advanceLastGood(next, signsSince),
-    ledger: { ...previous, lastReports: step.lastReports, tracks, streaks, runningIndexes, latestWork, recentCounts },
-  };
+  return { app: { ...judged, failures }, tracks, streaks };
 }
+
+/**
+ * Returns the onset of the oldest sign of a failure that the app still shows. Unlike `signsSinceOf`, this includes
+ * proven failures, and leaves out the runs that have ended.
+ */
+const findOngoingSignsSince = (app: WatchedApp, tracks: readonly Track[], now: number): number | undefined =>
+  earliestOf([
+    app.suspectedSince,
+    ...app.failures.filter((it) => isOngoing(it) && affectsWholeApp(it)).map(({ onsetAt }) => onsetAt),
+    ...tracks.map((track) => ongoingOnsetOf(track, now)),
+  ]);
 
 /** A change begins to run with its first request, because a service can take long to start. */
 function findRunningIndexes(known: readonly number[], step: StepWork, context: AppContext): readonly number[] {

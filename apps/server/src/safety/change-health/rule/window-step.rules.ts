@@ -7,6 +7,7 @@
 import { groupBy } from '../../../common/group-by';
 import { joinAgents } from '../../judging/agents.rules';
 import { newLeaderWatchMs } from '../../judging/failures.rules';
+import type { AppContext } from './app-context.rules';
 import { carryOverBaselines, openApp } from './baseline.rules';
 import { clockToleranceMs, earliestOf, followsAny, type WatchedProcess, type WindowEvidence } from './evidence.rules';
 import { followApp } from './followed-app.rules';
@@ -14,8 +15,8 @@ import { carryOverLastGood, findUntested, lastGoodOf } from './last-good.rules';
 import { windowChangesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { followTurns, withRestarts } from './restarts.rules';
 import { indexesOf } from './suspects.rules';
-import { type AppLedger, judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
-import { stepKey, toKeyUse } from './watched-keys.rules';
+import { type AppLedger, judgeApp, type JudgedApp, newAppLedger, signsSinceOf } from './verdict.rules';
+import { type KeyUse, stepKey, toKeyUse } from './watched-keys.rules';
 import {
   closeWindow,
   type HealthWindow,
@@ -108,14 +109,17 @@ export function stepWindow(observed: StepInput): StepResult {
       const successor = rollOver(window, input);
       return { ledger: { ...next, window: successor }, writes: [closeWindow(window, now), successor], transitions };
     }
-    case 'continue': {
-      const hasNewVerdict =
-        fingerprintVerdicts(window) !== fingerprintVerdicts(logged) || hasOutdatedSuspicion(logged, window);
-      const intervalMs = hasNewLastGood(window, logged) ? lastGoodCheckpointMs : checkpointMs;
-      const isCheckpointDue = now - logged.observedUntil >= intervalMs;
-      return { ledger: next, writes: hasNewVerdict || isCheckpointDue ? [window] : [], transitions };
-    }
+    case 'continue':
+      return { ledger: next, writes: isWriteDue(window, logged, now) ? [window] : [], transitions };
   }
+}
+
+/** A window that stays open is written when a verdict changes, and otherwise at checkpoints. */
+function isWriteDue(window: HealthWindow, logged: HealthWindow, now: number): boolean {
+  const hasNewVerdict = fingerprintVerdicts(window) !== fingerprintVerdicts(logged);
+  if (hasNewVerdict || hasOutdatedSuspicion(logged, window)) return true;
+  const intervalMs = hasNewLastGood(window, logged) ? lastGoodCheckpointMs : checkpointMs;
+  return now - logged.observedUntil >= intervalMs;
 }
 
 /** Summarizes the facts that a new leader could not find again. The window is written as soon as one changes. */
@@ -228,27 +232,41 @@ function withFollowers(
   // Clients are asked about only the most recently changed keys, up to a limit (see noted-changes.ts).
   const offered = offeredKeysOf([...earlier, ...changes]);
   const processesByApp = groupBy(processes, ({ app }) => app);
-  const newApps = [...processesByApp]
-    .filter(([name]) => !window.apps.some(({ app }) => app === name))
-    .filter(([, own]) => own.some((process) => followsAny(process, offered)))
-    .map(([name, own]) => openApp(name, own, window));
-  const apps = [...window.apps, ...newApps].slice(0, maxApps);
+  const apps = [...window.apps, ...openNewApps(window, processesByApp, offered)].slice(0, maxApps);
 
   const knownKeys = new Map(window.keys.map((watched) => [watched.key, watched]));
   const isFollowed = (key: string): boolean =>
     knownKeys.has(key) || processes.some((process) => followsAny(process, [key]));
   const followed = new Set(offered.filter(isFollowed));
   const usedKeysByApp = apps.map(({ app }) => findUsedKeys(app, processesByApp.get(app) ?? [], restarts));
-  const followedKeys = [...followed].map((key): WatchedKey => {
-    const known = knownKeys.get(key);
-    const appPositions = usedKeysByApp.flatMap((used, position) => (used.has(key) ? [position] : []));
-    return { ...known, key, readers: [...new Set([...(known?.readers ?? []), ...appPositions])] };
-  });
+  const followedKeys = [...followed].map((key) => withReaders(key, knownKeys.get(key), usedKeysByApp));
   const olderKeys = window.keys.filter(({ key }) => !followed.has(key));
   const keys = [...followedKeys, ...olderKeys].slice(0, maxKeys);
 
   const lastChange = changes.findLast((change) => change.keys.some((key) => followed.has(key))) ?? window.lastChange;
   return { ...window, apps, keys, lastChange };
+}
+
+/** Returns an entry for each app that follows one of the keys, and that the window does not have yet. */
+function openNewApps(
+  window: HealthWindow,
+  processesByApp: ReadonlyMap<string, readonly WatchedProcess[]>,
+  keys: readonly string[],
+): readonly WatchedApp[] {
+  return [...processesByApp]
+    .filter(([name]) => !window.apps.some(({ app }) => app === name))
+    .filter(([, own]) => own.some((process) => followsAny(process, keys)))
+    .map(([name, own]) => openApp(name, own, window));
+}
+
+/** Adds the apps that use the config to its known readers. `usedKeysByApp` is in the order of the window's apps. */
+function withReaders(
+  key: string,
+  known: WatchedKey | undefined,
+  usedKeysByApp: readonly ReadonlySet<string>[],
+): WatchedKey {
+  const appPositions = usedKeysByApp.flatMap((used, position) => (used.has(key) ? [position] : []));
+  return { ...known, key, readers: [...new Set([...(known?.readers ?? []), ...appPositions])] };
 }
 
 /** An app uses the configs that its processes have read, even at startup, or failed on, and those it restarted for. */
@@ -285,41 +303,44 @@ function selectReadChanges(
   });
 }
 
-/** Judges each app of the window, and then updates what is known about each changed config. */
+/** The inputs that all apps share in one step. */
+interface WindowStep {
+  /** The ledger after the previous step. */
+  readonly ledger: WindowLedger;
+  /** The window's changes, oldest first. */
+  readonly changes: readonly NotedChange[];
+  readonly evidence: WindowEvidence;
+}
+
+/** One app before it is judged. */
+interface PreparedApp extends Pick<
+  AppContext,
+  'app' | 'processes' | 'readChanges' | 'untested' | 'failedRestarts' | 'awaitedInstances'
+> {
+  /** The restarts that this step has found or extended, which the window does not have yet. */
+  readonly restarts: readonly Restart[];
+  readonly previous: AppLedger;
+  readonly poolStarts: AppLedger['poolStarts'];
+}
+
+/**
+ * Takes three steps:
+ * 1. It prepares each app, and adds the restarts of all apps to the window.
+ * 2. It judges each app.
+ * 3. It updates what is known about each changed config.
+ */
 function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], evidence: WindowEvidence): WindowLedger {
   const { watchedSince } = ledger;
-  const { candidateKeys, now } = evidence;
+  const { now } = evidence;
   // This drops the project's recent changes that precede the window, and adds the window's last one if it is missing.
   const changes = windowChangesOf(ledger.window, recent);
+  const step = { ledger, changes, evidence };
   const followed = withFollowers(ledger.window, changes, evidence.processes);
-  const processesByApp = groupBy(evidence.processes, ({ app }) => app);
+  const prepared = prepareApps(followed, step);
+  const foundRestarts = prepared.flatMap(({ restarts }) => restarts);
+  const window = withRestarts(followed, foundRestarts);
 
-  const inputs = followed.apps.map((app, position) => {
-    const processes = processesByApp.get(app.app) ?? [];
-    const previous = ledger.apps.get(app.app) ?? newAppLedger;
-    const readChanges = selectReadChanges(changes, followed, position, processes);
-    const lastGood = lastGoodOf(followed, app.app);
-    const untested = findUntested(lastGood, readChanges);
-    const state = followApp({ ...lastGood, untested }, changes, { ...evidence, processes }, previous.poolStarts, app);
-    const watched = followed.restarts?.filter((restart) => restart.app === app.app) ?? [];
-    const restarts = [...state.restarts, ...followTurns(watched, state.processes, now)];
-    return { ...state, app, readChanges, restarts, previous };
-  });
-  const window = withRestarts(
-    followed,
-    inputs.flatMap(({ restarts }) => restarts),
-  );
-
-  const judged = inputs.map(({ previous, poolStarts, ...input }) => {
-    const { app, processes } = input;
-    const restarts = window.restarts?.filter((it) => it.app === app.app && now - it.lastAt < watchMs) ?? [];
-    const context = { ...input, window, changes, restarts, candidateKeys, watchedSince, now };
-    const result = judgeApp(context, { ...previous, poolStarts });
-    // When the app began to show signs of a failure. An undo can end a suspicion between two steps, so the previous
-    // step's suspicion counts too.
-    const signsSince = earliestOf([app.suspectedSince, signsSinceOf(result.app, result.ledger)]);
-    return { ...result, use: toKeyUse(processes, signsSince) };
-  });
+  const judged = prepared.map((app) => judgePreparedApp(app, window, step));
 
   const uses = judged.map(({ use }) => use);
   const changesWithEarlier = withEarlierChanges(changes, window);
@@ -332,6 +353,38 @@ function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], eviden
     watchedSince,
     apps: new Map(judged.map((result) => [result.app.app, result.ledger])),
   };
+}
+
+/** Finds the changes that each app uses, the values that its processes run, and its restarts. */
+function prepareApps(window: HealthWindow, { ledger, changes, evidence }: WindowStep): readonly PreparedApp[] {
+  const processesByApp = groupBy(evidence.processes, ({ app }) => app);
+  return window.apps.map((app, position) => {
+    const processes = processesByApp.get(app.app) ?? [];
+    const previous = ledger.apps.get(app.app) ?? newAppLedger;
+    const readChanges = selectReadChanges(changes, window, position, processes);
+    const lastGood = lastGoodOf(window, app.app);
+    const untested = findUntested(lastGood, readChanges);
+    const state = followApp({ ...lastGood, untested }, changes, { ...evidence, processes }, previous.poolStarts, app);
+    const watched = window.restarts?.filter((restart) => restart.app === app.app) ?? [];
+    const restarts = [...state.restarts, ...followTurns(watched, state.processes, evidence.now)];
+    return { ...state, app, readChanges, restarts, previous };
+  });
+}
+
+/** `window` must already have the restarts of this step. `use` is the app's input for `stepKey`. */
+function judgePreparedApp(
+  { previous, poolStarts, ...input }: PreparedApp,
+  window: HealthWindow,
+  { ledger: { watchedSince }, changes, evidence: { candidateKeys, now } }: WindowStep,
+): JudgedApp & { readonly use: KeyUse } {
+  const { app, processes } = input;
+  const restarts = window.restarts?.filter((it) => it.app === app.app && now - it.lastAt < watchMs) ?? [];
+  const context = { ...input, window, changes, restarts, candidateKeys, watchedSince, now };
+  const result = judgeApp(context, { ...previous, poolStarts });
+  // When the app began to show signs of a failure. An undo can end a suspicion between two steps, so the previous
+  // step's suspicion counts too.
+  const signsSince = earliestOf([app.suspectedSince, signsSinceOf(result.app, result.ledger)]);
+  return { ...result, use: toKeyUse(processes, signsSince) };
 }
 
 /** Adds the changes from before the window that its restarts have first used. */
@@ -358,16 +411,24 @@ function addGap(gaps: readonly Period[], gap: Period): readonly Period[] {
   return last ? gaps.with(-1, { from: last.from, to: gap.to }) : [...gaps, gap];
 }
 
-function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-over' | 'close' {
-  const { observedUntil: now, startedAt, lastChange, apps, restarts = [], lastGood = [] } = window;
+/** Returns whether the window must stay open to see a recovery from a failure, or to show one to the restart turns. */
+function isNeededForRecovery(window: HealthWindow): boolean {
+  const { observedUntil: now, startedAt, apps } = window;
   // A failure that is not announced still stops the turns, until its recovery is seen.
   const stopsTurns = apps.some(({ gate, failures }) => gate !== undefined && failures.some(isOngoing));
   const awaitsRecovery = (worseAppsOf(window).length > 0 || stopsTurns) && now - startedAt < maxOpenMs;
-  const isLeaderNew = now - watchedSince < newLeaderWatchMs;
   // The turns read a recovery from the open window, and need a moment to end their stop.
-  const showsRecovery = apps.some(({ gate, clearedAt = -Infinity }) => gate && now - clearedAt < showRecoveryMs);
-  // The window must stay open to see a recovery, and until a new leader has had the time to find failures again.
-  if (awaitsRecovery || showsRecovery || isLeaderNew) return 'continue';
+  const showsRecovery = apps.some(
+    ({ gate, clearedAt }) => gate && clearedAt !== undefined && now - clearedAt < showRecoveryMs,
+  );
+  return awaitsRecovery || showsRecovery;
+}
+
+function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-over' | 'close' {
+  const { observedUntil: now, startedAt, lastChange, apps, restarts = [], lastGood = [] } = window;
+  if (isNeededForRecovery(window)) return 'continue';
+  // A new leader needs time to find failures again.
+  if (now - watchedSince < newLeaderWatchMs) return 'continue';
 
   const suspectedSince = earliestOf(apps.map((app) => app.suspectedSince));
   const closesAt = Math.max(lastChange.at, ...restarts.map(({ lastAt }) => lastAt)) + watchMs;

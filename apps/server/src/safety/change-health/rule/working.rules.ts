@@ -68,30 +68,52 @@ function findDownInstances({ app, processes, failedRestarts, awaitedInstances, n
   return instancesOf([...failedRestarts, ...crashed, ...heldDown]);
 }
 
+/** An instance in the list of failing ones, with its processes. */
+interface FailingInstance {
+  readonly failure: InstanceFailure;
+  readonly processes: readonly AppProcess[];
+  /** Whether the restart turns expect it to return. */
+  readonly isAwaited: boolean;
+}
+
 /**
  * Returns whether a failing instance stays in the list. Without good work, it is forgotten once it has been idle, gone
- * or replaced for long enough. An instance is awaited if the restart turns expect it to return.
+ * or replaced for long enough.
  */
 function isRemembered(
-  [instance, { at: failedAt, isDown }]: readonly [string, InstanceFailure],
+  [instance, failure]: readonly [string, InstanceFailure],
   newWork: readonly NewWork[],
   context: AppContext,
 ): boolean {
-  const { processes, awaitedInstances, now } = context;
-  const ofInstance = processes.filter((process) => process.instance === instance);
-  const connected = ofInstance.filter(({ isConnected }) => isConnected);
-  if (connected.some(({ hasProblem }) => hasProblem)) return true;
-  const isAwaited = instancesOf(awaitedInstances).includes(instance);
-  const idleSince = isAwaited ? Math.max(failedAt, ...connected.map(({ startedAt }) => startedAt)) : failedAt;
-  if (connected.length > 0) return now - idleSince < (countsRequests(context) ? maxPauseMs : reportMs);
+  const processes = context.processes.filter((process) => process.instance === instance);
+  const failing = { failure, processes, isAwaited: instancesOf(context.awaitedInstances).includes(instance) };
+  return processes.some(({ isConnected }) => isConnected)
+    ? isRememberedWhileConnected(failing, context)
+    : isRememberedWhileAbsent(failing, newWork, context.now);
+}
 
-  // No process of the instance is connected. If its agent was told to stop, as in a scale-in, it will not return.
-  const wasRemoved = ofInstance.some(
+function isRememberedWhileConnected({ failure, processes, isAwaited }: FailingInstance, context: AppContext): boolean {
+  const connected = processes.filter(({ isConnected }) => isConnected);
+  if (connected.some(({ hasProblem }) => hasProblem)) return true;
+  const idleSince = isAwaited ? Math.max(failure.at, ...connected.map(({ startedAt }) => startedAt)) : failure.at;
+  const maxIdleMs = countsRequests(context) ? maxPauseMs : reportMs;
+  return context.now - idleSince < maxIdleMs;
+}
+
+function isRememberedWhileAbsent(
+  { failure: { at: failedAt, isDown }, processes, isAwaited }: FailingInstance,
+  newWork: readonly NewWork[],
+  now: number,
+): boolean {
+  // If its agent was told to stop, as in a scale-in, the instance will not return.
+  const wasRemoved = processes.some(
     ({ isAgent, wasStopped, lastSeenAt }) => isAgent && wasStopped && lastSeenAt > failedAt - recentWorkMs,
   );
+  const hasJustFailed = now - failedAt < silentAfterMs;
+  if (wasRemoved) return hasJustFailed;
   // A supervisor's back-off can last minutes, in which the good work of the others is no recovery.
-  if (isAwaited && !wasRemoved) return true;
-  if (!isDown || wasRemoved) return now - failedAt < silentAfterMs;
+  if (isAwaited) return true;
+  if (!isDown) return hasJustFailed;
   // A supervisor waits before it starts a failed instance again, or starts another one in its place.
   const isReplaced = newWork.some(
     ({ process, work }) => (process.agent ?? process).startedAt > failedAt - recentWorkMs && countSuccesses([work]) > 0,

@@ -211,23 +211,15 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const { now } = this.consensus;
     const { nodes, unreachable, starting } = await this.askAll(holdersMethod, query, () => this.#localHolders(query));
     const leader = nodes.find((node) => node.leader)?.leader;
-    const rolloutAgeMs = now - Date.parse(startedAt);
-    const hasTakenOver = leader !== undefined && leader.sinceMs < rolloutAgeMs - takeoverToleranceMs;
-    // If no node responds as the leader, an election is under way or the leader is unreachable.
-    const isLeaderNew = !leader || (hasTakenOver && leader.sinceMs < newLeaderMs);
+    const { isLeaderNew, leaderChangedAt } = findLeaderChange(leader, Date.parse(startedAt), now);
     const checks = leader?.checks ?? [];
-    const views = nodes.flatMap(({ clock, processes }) => processes.map((it) => shiftObserved(it, now - clock)));
-    const skipping = nodes.flatMap(({ clock, skippingAgents = [] }) =>
-      skippingAgents.map((it) => shift(it, now - clock)),
-    );
-    const joined = joinAgents(mergeViews(views, mergeObserved), [...otherAgentsOf(nodes, now), ...skipping]);
     return {
       now,
-      processes: withServiceValues(joined, attempt, skipping),
+      processes: mergeHolders(nodes, attempt, now),
       turns: this.#turnsOf(query),
       recoveredApps: this.#recoveredAppsOf(rollout),
       gap: describeGap(unreachable, starting, isLeaderNew),
-      leaderChangedAt: hasTakenOver ? now - leader.sinceMs : undefined,
+      leaderChangedAt,
       scorecards: leader?.scorecards ?? [],
       checks,
       checkResults: new Map(
@@ -349,6 +341,30 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const isProjectNewer = project !== undefined && Date.parse(project.createdAt) >= this.#readyAt;
     return !isProjectNewer && this.consensus.now - this.#readyAt < warmUpMs;
   }
+}
+
+/** Returns when the leader took over, if that was during the rollout, and whether it may still lack reports. */
+function findLeaderChange(
+  leader: NodeHolders['leader'],
+  rolloutStartedAt: number,
+  now: number,
+): { readonly isLeaderNew: boolean; readonly leaderChangedAt: number | undefined } {
+  // If no node responds as the leader, an election is under way or the leader is unreachable.
+  if (!leader) return { isLeaderNew: true, leaderChangedAt: undefined };
+  const rolloutAgeMs = now - rolloutStartedAt;
+  const hasTakenOver = leader.sinceMs < rolloutAgeMs - takeoverToleranceMs;
+  if (!hasTakenOver) return { isLeaderNew: false, leaderChangedAt: undefined };
+  return { isLeaderNew: leader.sinceMs < newLeaderMs, leaderChangedAt: now - leader.sinceMs };
+}
+
+/** Merges the nodes' responses into one view of each process, on the clock of `now`, and joins it with its agent. */
+function mergeHolders(nodes: readonly NodeHolders[], attempt: number, now: number): readonly ObservedProcess[] {
+  const views = nodes.flatMap(({ clock, processes }) => processes.map((it) => shiftObserved(it, now - clock)));
+  const skipping = nodes.flatMap(({ clock, skippingAgents = [] }) =>
+    skippingAgents.map((it) => shift(it, now - clock)),
+  );
+  const joined = joinAgents(mergeViews(views, mergeObserved), [...otherAgentsOf(nodes, now), ...skipping]);
+  return withServiceValues(joined, attempt, skipping);
 }
 
 /** Returns why reports may be missing, or null if they are complete. */

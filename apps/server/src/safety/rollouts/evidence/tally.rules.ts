@@ -4,6 +4,7 @@
 //
 // These totals (the tally) are plain JSON, so that the leader can copy them to the nodes that may succeed it. They are
 // only for display: the rule that halts a rollout keeps its own counts, in ../rule/ledger.rules.ts.
+import { groupBy } from '../../../common/group-by';
 import { type Counters, noCounters, subtract } from '../../instances/counters.rules';
 import { scoreSamples } from '../../judging/debt.rules';
 import {
@@ -84,23 +85,28 @@ export function countWork(
   { isHalted = false, suspicious = [] }: CountOptions = {},
 ): Tally {
   if (now <= previous.at) return previous;
-  const apps = new Map(rollout.apps.map(({ app }) => [app, openApp(app)]));
-  for (const appTally of previous.apps) apps.set(appTally.app, appTally);
-
+  const known = listAppTallies(previous, rollout);
   const deltas = processes
-    .filter(({ app }) => apps.has(app))
+    .filter(({ app }) => known.has(app))
     .flatMap((process) => findDelta(previous, process, isHalted ? 'after' : sideOf(process)) ?? []);
   const baselines = isHalted ? [] : deltas.flatMap(({ process }) => findNewBaseline(previous, process, rollout) ?? []);
   // Work that may or may not have used the change is counted only if it is evidence against the change.
   const counted = deltas
     .map(toWorkSide)
     .filter((delta) => !isOfUnknownSide(delta, previous) || addsToSuspicion(delta, rollout, suspicious));
-  for (const { process, side, increase } of [...counted, ...baselines]) {
-    const appTally = apps.get(process.app);
-    if (appTally) apps.set(process.app, { ...appTally, [side]: addCounters(appTally[side], increase) });
-  }
-  return { at: now, apps: [...apps.values()], byProcess: updateProcesses(previous, deltas, now) };
+  const deltasByApp = groupBy([...counted, ...baselines], ({ process }) => process.app);
+  const apps = [...known.values()].map((appTally) => addDeltas(appTally, deltasByApp.get(appTally.app) ?? []));
+  return { at: now, apps, byProcess: updateProcesses(previous, deltas, now) };
 }
+
+/** Returns the totals by app. An app keeps its previous totals, and one that is new in the rollout starts at zero. */
+function listAppTallies(previous: Tally, rollout: Pick<Progress, 'apps'>): ReadonlyMap<string, AppTally> {
+  const empty = rollout.apps.map(({ app }) => openApp(app));
+  return new Map([...empty, ...previous.apps].map((appTally) => [appTally.app, appTally]));
+}
+
+const addDeltas = (appTally: AppTally, deltas: readonly Delta[]): AppTally =>
+  deltas.reduce((sum, { side, increase }) => ({ ...sum, [side]: addCounters(sum[side], increase) }), appTally);
 
 const sideOf = ({ role }: ObservedProcess): Side => (role === 'holder' ? 'with' : 'without');
 

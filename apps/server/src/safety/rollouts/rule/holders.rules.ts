@@ -80,6 +80,15 @@ function presenceOf({ lostAt, leftAt }: PickedInstance, processes: readonly Obse
   return now - leftAt < replacementMs ? 'left' : 'gone';
 }
 
+/** An entry of the record, updated with the latest reports. */
+interface ObservedEntry {
+  readonly entry: PickedInstance;
+  readonly presence: Presence;
+}
+
+const selectEntries = (observed: readonly ObservedEntry[], selected: Presence): PickedInstance[] =>
+  observed.filter(({ presence }) => presence === selected).map(({ entry }) => entry);
+
 /** Records crashes (`losses`) and clean exits, and adds the holders that were not picked by name, but by their rank. */
 export function updatePicked(
   { rollout, app, processes, now }: RolloutAppView,
@@ -88,30 +97,55 @@ export function updatePicked(
   const holders = processes.filter(({ role }) => role === 'holder');
   const holdersByInstance = groupBy(holders, ({ instance }) => instance);
   const lossesByInstance = groupBy(losses, ({ instance }) => instance);
-  const entries: Record<Presence, PickedInstance[]> = { present: [], lost: [], left: [], gone: [] };
-  const record = (entry: PickedInstance): void => {
-    const ofInstance = holdersByInstance.get(entry.instance) ?? [];
-    const firstLoss = lossesByInstance.get(entry.instance)?.find(({ isHolder }) => isHolder);
-    const updated = updateEntry(entry, ofInstance, firstLoss, now);
-    entries[presenceOf(updated, ofInstance, now)].push(updated);
+  const observe = (stored: PickedInstance): ObservedEntry => {
+    const ofInstance = holdersByInstance.get(stored.instance) ?? [];
+    const firstLoss = lossesByInstance.get(stored.instance)?.find(({ isHolder }) => isHolder);
+    const entry = updateEntry(stored, ofInstance, firstLoss, now);
+    return { entry, presence: presenceOf(entry, ofInstance, now) };
   };
-  for (const entry of app.picked) record(entry);
-
   // The limits bound the size of the log entry. `reporterLimitOf` is the number of an app's holders that report their
   // health. A stage picks about that many by name, and `maxPresent` leaves room for as many holders by rank.
   const maxAbsent = reporterLimitOf(rollout.apps);
   const maxPresent = 2 * maxAbsent;
-  const recorded = new Set(instancesOf(app.picked));
-  for (const [instance, ofInstance] of holdersByInstance) {
+
+  const recorded = app.picked.map(observe);
+  const room = maxPresent - selectEntries(recorded, 'present').length;
+  const added = takeUntilFull(listUnrecorded(app, holdersByInstance).map(observe), room);
+  const all = [...recorded, ...added];
+  return [...selectEntries(all, 'present'), ...listAbsent(all).slice(0, maxAbsent)];
+}
+
+/** Returns a new entry for each holder that the record lacks. */
+function listUnrecorded(
+  { picked }: AppProgress,
+  holdersByInstance: ReadonlyMap<string, readonly [ObservedProcess, ...ObservedProcess[]]>,
+): readonly PickedInstance[] {
+  const recorded = new Set(instancesOf(picked));
+  return [...holdersByInstance].flatMap(([instance, processes]) => {
     // An instance that shut down cleanly before it was recorded has no crash to remember.
-    if (recorded.has(instance) || ofInstance.every(hasEndedCleanly)) continue;
-    if (entries.present.length < maxPresent) record({ instance, pickedAt: ofInstance[0].roleSince });
+    if (recorded.has(instance) || processes.every(hasEndedCleanly)) return [];
+    return { instance, pickedAt: processes[0].roleSince };
+  });
+}
+
+/** Takes entries from the front until `room` of them are present. Absent ones take no room. */
+function takeUntilFull(observed: readonly ObservedEntry[], room: number): readonly ObservedEntry[] {
+  const taken: ObservedEntry[] = [];
+  let presentCount = 0;
+  for (const next of observed) {
+    if (presentCount >= room) break;
+    taken.push(next);
+    if (next.presence === 'present') presentCount++;
   }
+  return taken;
+}
+
+/** Lists the absent holders to remember. Lost ones come first, so that a limit drops clean exits before crashes. */
+function listAbsent(observed: readonly ObservedEntry[]): readonly PickedInstance[] {
+  const hasPresentHolder = observed.some(({ presence }) => presence === 'present');
   // The exits of all holders can halt the rollout, whose recovery must then wait for them.
-  const lastHolders = entries.present.length === 0 ? entries.gone : [];
-  // Lost instances come first, so that the limit drops clean exits before crashes.
-  const absent = [...entries.lost, ...entries.left, ...lastHolders];
-  return [...entries.present, ...absent.slice(0, maxAbsent)];
+  const lastHolders = hasPresentHolder ? [] : selectEntries(observed, 'gone');
+  return [...selectEntries(observed, 'lost'), ...selectEntries(observed, 'left'), ...lastHolders];
 }
 
 /** Records only the goodbyes. They are certain even while reports are missing, and a node that fails forgets them. */

@@ -28,7 +28,7 @@ import {
   reportOf,
 } from '../../judging/process.rules';
 import { reportIntervalOf } from '../../judging/report-periods.rules';
-import { inheritScorecard, type Scorecard } from '../../judging/scorecard.rules';
+import { inheritScorecard, type Scorecard, type ScorecardStep } from '../../judging/scorecard.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
 import { extendGoodStreak, withoutEndedDebts, type WorkWithoutChange } from './ended-failures.rules';
@@ -115,46 +115,103 @@ interface LedgerStep {
   readonly firstWorkTimes: FirstWorkTimes;
 }
 
+/** The work that one app has reported since the previous step. */
+interface NewAppWork {
+  /** `reported` and `samples` have one entry for each process. */
+  readonly reported: readonly ReportedWork[];
+  readonly samples: readonly Sample[];
+  /** Excludes pending holders. They need a restart to use the change, so their work does not count in its favor. */
+  readonly workWithChange: readonly Counters[];
+  /** Whether any holder has read a changed config, now or earlier. */
+  readonly isRead: boolean;
+}
+
+/** Updates the debts in an app's scorecards, and then sets the fields that `StageScorecard` adds to them. */
 function stepApp(
   app: AppProgress,
   previous: readonly StageScorecard[],
   reported: readonly ReportedWork[],
-  { rollout, evidence, seconds, isNewStage, firstWorkTimes }: LedgerStep,
+  step: LedgerStep,
 ): readonly StageScorecard[] {
-  const { now } = evidence;
-  const samples = reported.map((it) => toSample(it, firstWorkTimes));
-  // A new stage widens the rollout to more holders, which restarts the period in which a failure counts as early. An
-  // app with one instance gains no further holder, so its period runs from when that instance got the change.
-  const isWidened = isNewStage && app.size !== 1;
-  const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
-  const hasMissedStart = isBeforeLeaderChange(stageStartedAt, evidence) && !isOnsetKnown(reported, evidence);
-  // Whether any holder has read a changed config, now or earlier.
-  const isRead = app.isRead || reported.some(({ process }) => hasReadChange(process));
-  // A pending holder may use a part of the change without reporting a read.
-  const mayUseChange = isRead || samples.some((sample) => sample.isHolder && sample.isPending);
-  // A pending holder needs a restart to use the change, so its work does not count in its favor.
-  const workWithChange = samples.filter((sample) => sample.isHolder && !sample.isPending).map(({ work }) => work);
-  // A rollout with `requireWork` needs work with the change in each stage. The first step of a stage still has work
-  // from the stage before, and an app that has not read the change works without it, so neither counts.
-  const stageWorkCount =
-    isNewStage || !isRead ? 0 : (previous[0]?.stageWorkCount ?? 0) + countSuccesses(workWithChange);
-  const liveHolders = reported.filter(({ process }) => process.role === 'holder' && isLive(process, now));
-  const scoredUntil = Math.min(now, ...liveHolders.map(({ report }) => report.at));
+  const newWork = toNewAppWork(app, reported, step);
+  const continued = withoutEndedDebts(previous, newWork.workWithChange);
+  const scored = stepAppScorecards(app, continued, newWork.samples, toScorecardStep(app, newWork, step));
 
-  const step = { now, seconds, isWidened, hasMissedStart, mayUseChange };
-  return stepAppScorecards(app, withoutEndedDebts(previous, workWithChange), samples, step).map((scorecard) => {
-    const { group, signal } = scorecard;
+  const stageWorkCount = countStageWork(previous, newWork, step);
+  const scoredUntil = findScoredUntil(reported, step.evidence);
+  return scored.map((scorecard) => {
     const next = { ...scorecard, stageWorkCount, scoredUntil };
-    if (group !== wholeApp) return next;
-    const known = previous.find((other) => other.group === group && other.signal === signal);
-    const withChange = addCounts(known?.withChange ?? noCount, sumWork(signal, workWithChange));
-    const goodStreak = extendGoodStreak(signal, samples, known?.goodStreak);
-    if (!isResponsesOrOutcomes(signal)) return { ...next, withChange, goodStreak };
-    // A new leader has no counts for this stage, so it starts from the totals that the holders report.
-    const earlier = known?.stageCounts ?? inheritStageCounts(sumWork(signal, listMissedTotals(reported, evidence)));
-    const stageCounts = addStageCounts(signal, samples, isNewStage ? undefined : earlier);
-    return { ...next, withChange, goodStreak, stageCounts };
+    return scorecard.group === wholeApp ? withAppTotals(next, previous, newWork, step) : next;
   });
+}
+
+function toNewAppWork(app: AppProgress, reported: readonly ReportedWork[], { firstWorkTimes }: LedgerStep): NewAppWork {
+  const samples = reported.map((it) => toSample(it, firstWorkTimes));
+  return {
+    reported,
+    samples,
+    workWithChange: samples.filter((sample) => sample.isHolder && !sample.isPending).map(({ work }) => work),
+    isRead: app.isRead || reported.some(({ process }) => hasReadChange(process)),
+  };
+}
+
+/** Returns the facts from which a scorecard decides whether a failure adds debt, and whether it began early. */
+function toScorecardStep(
+  app: AppProgress,
+  { reported, samples, isRead }: NewAppWork,
+  { rollout, evidence, seconds, isNewStage }: LedgerStep,
+): Omit<ScorecardStep, 'baseline' | 'holders' | 'controls'> {
+  const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
+  return {
+    now: evidence.now,
+    seconds,
+    // A new stage widens the rollout to more holders, which restarts the period in which a failure counts as early. An
+    // app with one instance gains no further holder, so its period runs from when that instance got the change.
+    isWidened: isNewStage && app.size !== 1,
+    hasMissedStart: isBeforeLeaderChange(stageStartedAt, evidence) && !isOnsetKnown(reported, evidence),
+    // A pending holder may use a part of the change without reporting a read.
+    mayUseChange: isRead || samples.some((sample) => sample.isHolder && sample.isPending),
+  };
+}
+
+/** Counts the successes with the change in this stage. A rollout with `requireWork` needs some in each stage. */
+function countStageWork(
+  previous: readonly StageScorecard[],
+  { workWithChange, isRead }: NewAppWork,
+  { isNewStage }: LedgerStep,
+): number {
+  // The first step of a stage still has work from the stage before.
+  if (isNewStage) return 0;
+  // An app that has not read the change works without it.
+  if (!isRead) return 0;
+  // All scorecards of an app have the same count.
+  const earlierCount = previous[0]?.stageWorkCount ?? 0;
+  return earlierCount + countSuccesses(workWithChange);
+}
+
+/** Returns the oldest of the live holders' latest report times. */
+function findScoredUntil(reported: readonly ReportedWork[], { now }: Evidence): number {
+  const liveHolders = reported.filter(({ process }) => process.role === 'holder' && isLive(process, now));
+  return Math.min(now, ...liveHolders.map(({ report }) => report.at));
+}
+
+/** Adds the new work to the running totals that only the whole app's scorecards have. */
+function withAppTotals(
+  scorecard: StageScorecard,
+  previous: readonly StageScorecard[],
+  { reported, samples, workWithChange }: NewAppWork,
+  { evidence, isNewStage }: LedgerStep,
+): StageScorecard {
+  const { group, signal } = scorecard;
+  const known = previous.find((other) => other.group === group && other.signal === signal);
+  const withChange = addCounts(known?.withChange ?? noCount, sumWork(signal, workWithChange));
+  const goodStreak = extendGoodStreak(signal, samples, known?.goodStreak);
+  if (!isResponsesOrOutcomes(signal)) return { ...scorecard, withChange, goodStreak };
+  if (isNewStage) return { ...scorecard, withChange, goodStreak, stageCounts: addStageCounts(signal, samples) };
+
+  // A new leader has no counts for this stage, so it starts from the totals that the holders report.
+  const earlier = known?.stageCounts ?? inheritStageCounts(sumWork(signal, listMissedTotals(reported, evidence)));
+  return { ...scorecard, withChange, goodStreak, stageCounts: addStageCounts(signal, samples, earlier) };
 }
 
 /**

@@ -92,36 +92,46 @@ export function findObstacle(progress: Progress, apps: readonly JudgedApp[], evi
   };
   const { now, gap: missingReportsReason } = evidence;
   if (missingReportsReason !== null) return { cause: 'gap', waitingFor: missingReportsReason };
-  const possibleHarm = findPossibleHarm(apps);
+  const possibleHarm = findFailure(apps) ?? findUnfinishedRestarts(apps) ?? findAppWithoutHolder(apps);
   if (possibleHarm) return possibleHarm;
   if (now >= rollout.stageEndsAt) return findMissingEvidence(rollout, apps, evidence);
   const timeObstacle = { cause: 'time', waitingFor: 'The stage has not run for its full time yet.' } as const;
-  // A restarted holder must then be healthy for the length of a stage. To save time, the user is asked for the restart
-  // before the stage's end, as soon as the holders have had `firstReadMs` to read the change.
-  const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
-  const hasHadTimeToRead = now - stageStartedAt >= scaleToStage(firstReadMs, rollout);
-  const restart = hasHadTimeToRead ? findMissingRestart(rollout, apps) : undefined;
-  // The other results of `findMissingRestart` ask for no restart, so they are reported only after the stage's end.
-  return restart?.cause === 'restart' ? restart : timeObstacle;
+  return findEarlyRestartRequest(rollout, apps, now) ?? timeObstacle;
 }
 
 /**
- * Returns an outage, or the finding that will halt the rollout first. Otherwise, returns an obstacle for an app whose
- * holders are restarting in turns (see turns.rules.ts), or are all gone.
+ * A restarted holder must be healthy for the length of a stage. To save time, the user is asked for the restart before
+ * the stage's end, as soon as the holders have had `firstReadMs` to read the change.
  */
-function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
+function findEarlyRestartRequest(rollout: Progress, apps: readonly JudgedApp[], now: number): Obstacle | undefined {
+  const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
+  const hasHadTimeToRead = now - stageStartedAt >= scaleToStage(firstReadMs, rollout);
+  if (!hasHadTimeToRead) return undefined;
+  const obstacle = findMissingRestart(rollout, apps);
+  // The other results of `findMissingRestart` ask for no restart, so they are reported only after the stage's end.
+  return obstacle?.cause === 'restart' ? obstacle : undefined;
+}
+
+/** Returns an outage, or the finding that will halt the rollout first. */
+function findFailure(apps: readonly JudgedApp[]): Obstacle | undefined {
   const haltTimeOf = ({ conclusiveAt }: Finding): number => conclusiveAt ?? Number.MAX_SAFE_INTEGER;
   const [finding] = apps.flatMap(({ findings }) => findings).sort((a, b) => haltTimeOf(a) - haltTimeOf(b));
   const [outage] = apps.flatMap(({ app, scorecards }) => findOutage(app, scorecards) ?? []);
   // A finding blames the change, so it describes an outage better, unless that has another cause.
   if (outage && (outage.hasOtherCause || !finding))
     return { cause: 'finding', waitingFor: outage.text, haltsAt: finding?.conclusiveAt };
-  if (finding) {
-    const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
-    return { cause: 'finding', waitingFor, haltsAt: finding.conclusiveAt };
-  }
-  const unfinishedRestarts = apps.map(describeOpenTurns).find((text) => text !== undefined);
-  if (unfinishedRestarts) return { cause: 'health', waitingFor: unfinishedRestarts };
+  if (!finding) return undefined;
+  const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
+  return { cause: 'finding', waitingFor, haltsAt: finding.conclusiveAt };
+}
+
+/** Returns an obstacle for an app whose holders are restarting in turns. See turns.rules.ts. */
+function findUnfinishedRestarts(apps: readonly JudgedApp[]): Obstacle | undefined {
+  const waitingFor = apps.map(describeOpenTurns).find((text) => text !== undefined);
+  return waitingFor ? { cause: 'health', waitingFor } : undefined;
+}
+
+function findAppWithoutHolder(apps: readonly JudgedApp[]): Obstacle | undefined {
   const appWithoutHolder = apps.find(mustWaitForHolder)?.app;
   if (!appWithoutHolder) return undefined;
   const waitingFor = `Every instance of ${appWithoutHolder.app} that had the change is gone. If the change is the cause, halt the rollout.`;
@@ -173,7 +183,7 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
 
 /** The ledger lags behind the reports by up to one step, which can be half of a short stage. */
 const hasUnscoredWork = ({ rollout, scorecards }: JudgedApp): boolean =>
-  scorecards.some(({ scoredUntil = Infinity }) => scoredUntil < rollout.stageEndsAt);
+  scorecards.some(({ scoredUntil }) => scoredUntil !== undefined && scoredUntil < rollout.stageEndsAt);
 
 /** Returns whether the stage still needs proof that any app uses the change. `--ignore reads` waives that proof. */
 export const lacksReader = ({ ignore }: Progress, apps: readonly RolloutAppView[]): boolean =>

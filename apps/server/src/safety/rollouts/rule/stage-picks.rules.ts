@@ -137,23 +137,35 @@ function cutApp(
   const added = [...picked].filter(({ instance }) => !earlierNames.has(instance));
 
   const unpicked = ranked.filter((instance) => !picked.has(instance));
-  // Picks need not follow the ranks. `pickedCut` is the highest rank up to which every instance is picked.
-  const lowestUnpickedRank = unpicked[0]?.rank ?? Infinity;
-  const pickedCut = ranked.findLast(({ rank }) => rank < lowestUnpickedRank)?.rank ?? belowAllRanks;
+  const pickedCut = findPickedCut(ranked, unpicked);
   // In a sampled app, the cut includes the stage's whole share, and the holders above `pickedCut` do not report.
   const stageCut = isSampled ? (ranked[holderCount - 1]?.rank ?? belowAllRanks) : pickedCut;
-  // The controls are the unpicked instances with the highest ranks, which are the last to become holders. If fewer than
-  // `maxControls` are unpicked, there is no `lowestControl`, and all of them are controls.
-  const maxControls = Math.ceil(reporterLimit / 2);
-  const lowestControl = unpicked.at(-maxControls);
   return {
     ...app,
     // A cut never falls, so that no holder loses the change.
     cut: Math.max(app.cut ?? belowAllRanks, stageCut),
     reportCut: isSampled ? pickedCut : null,
-    controlCut: lowestControl?.rank ?? minRank,
+    controlCut: findControlCut(unpicked, reporterLimit),
     picked: [...app.picked, ...added.map(({ instance }) => ({ instance, pickedAt: now }))],
   };
+}
+
+/**
+ * Returns the highest rank up to which every instance is picked. Picks need not follow the ranks: if the ranks are 10,
+ * 20, 30 and 40, and all but 30 are picked, the result is 20.
+ */
+function findPickedCut(ranked: readonly RankedInstance[], unpicked: readonly RankedInstance[]): number {
+  const [lowestUnpicked] = unpicked;
+  const pickedPrefix = lowestUnpicked ? ranked.filter(({ rank }) => rank < lowestUnpicked.rank) : ranked;
+  return pickedPrefix.at(-1)?.rank ?? belowAllRanks;
+}
+
+/** The controls are the unpicked instances with the highest ranks, which are the last to become holders. */
+function findControlCut(unpicked: readonly RankedInstance[], reporterLimit: number): number {
+  const maxControls = Math.ceil(reporterLimit / 2);
+  const lowestControl = unpicked.at(-maxControls);
+  // If fewer than `maxControls` are unpicked, all of them are controls.
+  return lowestControl?.rank ?? minRank;
 }
 
 /** Keeps the earlier picks, adds one instance of each group (such as a zone) that has none, and fills up to `count`. */

@@ -38,7 +38,7 @@ interface Choices {
   readonly live: readonly ObservedProcess[];
   /** The live processes of instances that have just started, the newest first. */
   readonly newcomers: readonly ObservedProcess[];
-  /** Includes the instances that have been picked in this call. */
+  /** Includes the instances that have been picked, but do not have their role yet. */
   readonly isHolder: (process: ObservedProcess) => boolean;
 }
 
@@ -50,27 +50,37 @@ export function pickSuccessors(view: RolloutAppView): AppProgress {
   const live = processes.filter((process) => isLive(process, now));
   const newcomers = findNewcomers(live, view);
   const earlierPicks = new Set(instancesOf(app.picked));
-  const newPicks = new Set<string>();
-  const isHolder = ({ role, instance }: ObservedProcess): boolean =>
-    holdsChange(role) || earlierPicks.has(instance) || newPicks.has(instance);
+  const isHolder = ({ role, instance }: ObservedProcess): boolean => holdsChange(role) || earlierPicks.has(instance);
   const choices = { live, newcomers, isHolder };
 
-  let hasPickedOlder = false;
-  const groups = groupsOf(live).map(([group]) => group);
-  // Groups come first, because a pick for a group also gives the whole app a holder.
-  for (const scope of [...groups, wholeApp]) {
-    const successor = findHolderFor(scope, choices, view);
-    if (!successor) continue;
-    newPicks.add(successor.instance);
-    if (!newcomers.includes(successor)) hasPickedOlder = true;
-  }
-  for (const instance of fillVacancies(choices, view)) newPicks.add(instance);
+  const scopePicks = pickForScopesWithoutHolder(choices, view);
+  const vacancyPicks = fillVacancies(withPicks(choices, scopePicks), view);
+  const newPicks = new Set([...instancesOf(scopePicks), ...vacancyPicks]);
   if (newPicks.size === 0) return app;
 
   const added = [...newPicks].map((instance) => ({ instance, pickedAt: now }));
+  const hasPickedOlder = scopePicks.some((successor) => !newcomers.includes(successor));
   // `raisedInStage` is the last stage in which an older instance was picked.
   const raisedInStage = hasPickedOlder ? rollout.stage : app.raisedInStage;
   return { ...app, raisedInStage, picked: [...app.picked, ...added] };
+}
+
+/** Returns the choices with the instances of these processes counted as holders. */
+const withPicks = (choices: Choices, picks: readonly ObservedProcess[]): Choices => ({
+  ...choices,
+  isHolder: (process) => choices.isHolder(process) || picks.some(({ instance }) => instance === process.instance),
+});
+
+/** Picks at most one process for each scope: each group, and the whole app. */
+function pickForScopesWithoutHolder(choices: Choices, view: RolloutAppView): readonly ObservedProcess[] {
+  const groups = groupsOf(choices.live).map(([group]) => group);
+  const picks: ObservedProcess[] = [];
+  // Groups come first, because a pick for a group also gives the whole app a holder.
+  for (const scope of [...groups, wholeApp]) {
+    const successor = findHolderFor(scope, withPicks(choices, picks), view);
+    if (successor) picks.push(successor);
+  }
+  return picks;
 }
 
 function findNewcomers(live: readonly ObservedProcess[], { rollout, now }: RolloutAppView): readonly ObservedProcess[] {

@@ -14,6 +14,7 @@ import {
   type Client,
   type ClientName,
   type CurrentValues,
+  type FailedValues,
   hasReportedFailure,
   hasStartedWith,
   haveSameChanges,
@@ -23,6 +24,7 @@ import {
   latestChangesOf,
   replaceTurn,
   type RestartFailure,
+  type Stop,
   type Trial,
   type Turn,
   type Values,
@@ -247,16 +249,19 @@ function recordFailed(
   // The holder restarts with the latest values, which can be newer than those that it asked for.
   const changes = latestChangesOf(turn).map((change) => findLoaded(start, change, current) ?? change);
   const lastFailure = { changes, index: start.values.index, at: now };
-  if (!turn.stop || !hasReportedFailure(turn)) {
-    // `isAnnounced` is kept, so that webhooks are not notified of the same stopped turn again.
-    const stop = { ...failure, at: now, lastFailure, isAnnounced: turn.stop?.isAnnounced };
-    // If the holder has been replaced under a new name, users must look at the instance that has failed.
-    const { instance, client } = start;
-    return replaceTurn(app, turn, { ...turn, instance, client, changes, returnedClient: undefined, stop });
-  }
-  // The turn has already stopped with a reported failure, so only a failure with newer values is recorded.
-  const isRepeated =
-    haveSameChanges(changes, latestChangesOf(turn)) && lastFailure.index <= (turn.stop.lastFailure?.index ?? -1);
+  if (turn.stop && hasReportedFailure(turn)) return recordFurtherFailure(app, turn, turn.stop, lastFailure);
+
+  // `isAnnounced` is kept, so that webhooks are not notified of the same stopped turn again.
+  const stop = { ...failure, at: now, lastFailure, isAnnounced: turn.stop?.isAnnounced };
+  // If the holder has been replaced under a new name, users must look at the instance that has failed.
+  const { instance, client } = start;
+  return replaceTurn(app, turn, { ...turn, instance, client, changes, returnedClient: undefined, stop });
+}
+
+/** The turn has already stopped with a reported failure, so only a failure with newer values is recorded. */
+function recordFurtherFailure(app: AppTurns, turn: Turn, stop: Stop, failed: FailedValues): AppTurns {
+  const hasNewerIndex = stop.lastFailure === undefined || failed.index > stop.lastFailure.index;
+  if (!hasNewerIndex && haveSameChanges(failed.changes, latestChangesOf(turn))) return app;
   // The turn keeps its first changes, because a later edit may only have carried their fault along.
-  return isRepeated ? app : replaceTurn(app, turn, { ...turn, stop: { ...turn.stop, lastFailure } });
+  return replaceTurn(app, turn, { ...turn, stop: { ...stop, lastFailure: failed } });
 }
