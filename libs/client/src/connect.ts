@@ -21,7 +21,7 @@ import { DefaultsCheck } from './connection/defaults-check';
 import { FallbackFile } from './values/fallback-file';
 import { HealthFeed } from './connection/health-feed';
 import { HealthReports } from './rollouts/health-reports';
-import { InitialRead } from './connection/initial-read';
+import { InitialRead, type InitialValues } from './connection/initial-read';
 import { type ConfigSession, LiveConfigs } from './live-configs';
 import { LiveValues } from './values/live-values';
 import { NodeRequests } from './http/node-requests';
@@ -122,6 +122,80 @@ export async function connectWithRuntime<Configs extends object>(
   return new LiveConfigs<Configs>(session.values, session);
 }
 
+/** The parts that every request to the nodes needs. */
+interface NodeAccess {
+  readonly apiKey: ApiKey;
+  readonly requests: NodeRequests;
+  readonly nodes: Nodes;
+  readonly reads: ProjectReads;
+  readonly backoff: Backoff;
+}
+
+function createNodeAccess(settings: Settings, { clock, random }: Runtime): NodeAccess {
+  const apiKey = new ApiKey(settings.apiKey, settings.warn);
+  const requests = new NodeRequests(settings, clock);
+  const nodes = new Nodes(settings.urls, random);
+  const reads = new ProjectReads(requests, apiKey, clock, settings.keys);
+  return { apiKey, requests, nodes, reads, backoff: new Backoff(random) };
+}
+
+/** The agent knows which configs wait for a turn. Any other service shows by its reads which ones need a restart. */
+function createPendingRestarts(values: LiveValues, { clock, service }: Runtime): PendingRestarts {
+  const findUnreadKeys = service?.findUnreadKeys;
+  if (!findUnreadKeys) return new PendingRestarts(values.startupReads, clock);
+  const pendingReads = toPendingReads(() => findUnreadKeys().filter((key) => values.isUsed(key)));
+  return new PendingRestarts(pendingReads, clock);
+}
+
+/** Creates the parts that report to the cluster: applied changes, trials, windows and turns. */
+function createReporting(
+  settings: Settings,
+  runtime: Runtime,
+  values: LiveValues,
+  { requests, nodes, apiKey }: NodeAccess,
+  shutdown: AbortSignal,
+) {
+  const { clock, service } = runtime;
+  const applied = new AppliedIndex(values, settings.reportsApplied);
+  const restarts = createPendingRestarts(values, runtime);
+  const serviceFields: ServiceFields = () => toServiceFields(service?.describe?.());
+  const { failures, listeners } = values;
+  const reports = new AppliedReports(
+    settings,
+    requests,
+    nodes,
+    apiKey,
+    runtime,
+    applied,
+    failures,
+    restarts,
+    serviceFields,
+  );
+
+  const identity = { app: settings.app, instance: settings.instance, client: reports.clientId };
+  const sender = new ReportSender(identity, requests, nodes, apiKey);
+  const trials = new Trials(values, settings.warn);
+  const trialReports = new HealthReports(trials, { listeners, applied, restarts, serviceFields, sender, clock });
+  const isUsed = (key: string): boolean => values.isUsed(key) && (service?.hasReceived(key) ?? true);
+  const windows = new WindowReports(isUsed, restarts, serviceFields, sender, clock, shutdown);
+  trials.onChange(() => trialReports.update());
+  const turns = new TurnRoutes(identity, requests, nodes, apiKey, sender);
+  return { applied, restarts, reports, trials, trialReports, windows, turns };
+}
+
+/** Starts a timer that bounds the wait for the nodes even if a request hangs, and keeps the process alive meanwhile. */
+function startWait(clock: Clock, waitMs: number) {
+  const controller = new AbortController();
+  const { signal } = controller;
+  const cancelTimer = clock.after(waitMs, () => controller.abort(), 'keep-process-alive');
+  const ended = new Promise<undefined>((resolve) => signal.addEventListener('abort', () => resolve(undefined)));
+  const end = (): void => {
+    cancelTimer();
+    controller.abort();
+  };
+  return { signal, ended, end };
+}
+
 /** Wires up one client and manages its lifecycle. */
 class Session implements ConfigSession {
   readonly values: LiveValues;
@@ -148,51 +222,42 @@ class Session implements ConfigSession {
     private readonly settings: Settings,
     private readonly runtime: Runtime,
   ) {
-    const { clock, random } = runtime;
-    const { keys, warn, cacheFile } = settings;
-
-    // The values, and the access to the nodes.
-    const values = (this.values = new LiveValues(clock, settings.defaults, warn, settings.overrides));
-    const apiKey = new ApiKey(settings.apiKey, warn);
-    const requests = new NodeRequests(settings, clock);
-    const nodes = new Nodes(settings.urls, random);
-    const reads = new ProjectReads(requests, apiKey, clock, keys);
+    const { clock, service } = runtime;
+    const { keys, warn, cacheFile, fallback } = settings;
+    const values = new LiveValues(clock, settings.defaults, warn, settings.overrides);
+    this.values = values;
+    const access = createNodeAccess(settings, runtime);
+    const { apiKey, requests, nodes, reads, backoff } = access;
     this.#defaultsCheck = new DefaultsCheck({ settings, values, requests, nodes, apiKey, clock });
-    const backoff = new Backoff(random);
 
-    // The reports to the cluster: applied changes, trials, windows and turns.
-    const applied = (this.#applied = new AppliedIndex(values, settings.reportsApplied));
-    const findUnreadKeys = runtime.service?.findUnreadKeys;
-    const pendingReads = findUnreadKeys && toPendingReads(() => findUnreadKeys().filter((key) => values.isUsed(key)));
-    const restarts = (this.#restarts = new PendingRestarts(pendingReads ?? values.startupReads, clock));
-    const serviceFields: ServiceFields = () => toServiceFields(runtime.service?.describe?.());
-    const reports = new AppliedReports(
-      settings,
-      requests,
-      nodes,
-      apiKey,
-      runtime,
-      applied,
-      values.failures,
-      restarts,
-      serviceFields,
-    );
-    const trials = (this.trials = new Trials(values, warn));
+    const reporting = createReporting(settings, runtime, values, access, this.#shutdown.signal);
+    this.#applied = reporting.applied;
+    this.#restarts = reporting.restarts;
+    this.reports = reporting.reports;
+    this.trials = reporting.trials;
+    this.#trialReports = reporting.trialReports;
+    this.windows = reporting.windows;
+    this.turns = reporting.turns;
     this.outcomes = new Outcomes(warn);
-    const identity = { app: settings.app, instance: settings.instance, client: reports.clientId };
-    const { listeners } = values;
-    const sender = new ReportSender(identity, requests, nodes, apiKey);
-    this.#trialReports = new HealthReports(trials, { listeners, applied, restarts, serviceFields, sender, clock });
-    const isUsed = (key: string): boolean => values.isUsed(key) && (runtime.service?.hasReceived(key) ?? true);
-    this.windows = new WindowReports(isUsed, restarts, serviceFields, sender, clock, this.#shutdown.signal);
-    trials.onChange(() => this.#trialReports.update());
-    this.#candidates = settings.rollouts ? new CandidateFeed(trials, settings, clock) : undefined;
-    this.turns = new TurnRoutes(identity, requests, nodes, apiKey, sender);
-    const takesTurns = runtime.service?.takesTurns ?? false;
-    const healthFeed = settings.rollouts ? new HealthFeed(this.windows, reports, takesTurns) : undefined;
 
-    // The sources of values. The callbacks use `#cache`, which is assigned last, but none runs before `start`.
-    this.#fallback = settings.fallback === null ? undefined : new FallbackFile(settings.fallback, settings.error);
+    // The sources of values.
+    this.#candidates = settings.rollouts ? new CandidateFeed(this.trials, settings, clock) : undefined;
+    this.#fallback = fallback === null ? undefined : new FallbackFile(fallback, settings.error);
+    // Accept a partial read only with explicit keys. Otherwise the service could mistake a config that is missing from
+    // `keys()` for a deleted one.
+    this.#initialRead = new InitialRead(reads, nodes, apiKey, backoff, clock, keys !== null);
+    this.#connection = this.#createConnection(access);
+    this.#confirmations = new Confirmations(reads, nodes, values, this.#shutdown.signal);
+    this.#cache =
+      cacheFile === null ? undefined : new CacheFile(cacheFile, keys, apiKey, clock, warn, service?.mayCache);
+  }
+
+  /** Needs the reporting parts and `#candidates`. The callbacks may use any field, because none runs before `start`. */
+  #createConnection({ apiKey, requests, nodes, reads, backoff }: NodeAccess): Connection {
+    const { values, reports } = this;
+    const { keys, warn, rollouts } = this.settings;
+    const { clock, random, service } = this.runtime;
+    const healthFeed = rollouts ? new HealthFeed(this.windows, reports, service?.takesTurns ?? false) : undefined;
     const describeClient = () => ({ ...reports.headers, ...this.#fallback?.headers });
     const stream = new ChangeStream(
       requests,
@@ -211,75 +276,36 @@ class Session implements ConfigSession {
       if (values.source !== 'defaults') this.#cache?.save(values);
       void this.#defaultsCheck.run(this.#shutdown.signal);
     };
-    this.reports = reports;
-    // Accept a partial read only with explicit keys. Otherwise the service could mistake a config that is missing from
-    // `keys()` for a deleted one.
-    this.#initialRead = new InitialRead(reads, nodes, apiKey, backoff, clock, keys !== null);
-    this.#connection = new Connection({
-      stream,
-      reads,
-      values,
-      nodes,
-      apiKey,
-      backoff,
-      clock,
-      random,
-      warn,
-      onPoll,
-      onNewKey,
-    });
-    this.#confirmations = new Confirmations(reads, nodes, values, this.#shutdown.signal);
-    const mayCache = runtime.service?.mayCache;
-    this.#cache = cacheFile === null ? undefined : new CacheFile(cacheFile, keys, apiKey, clock, warn, mayCache);
+    return new Connection({ stream, reads, values, nodes, apiKey, backoff, clock, random, warn, onPoll, onNewKey });
   }
 
   /** Loads the first values, and starts watching for changes. Rejects if the service has no values to start with. */
   async start(): Promise<void> {
-    const { clock } = this.runtime;
+    const { clock, service } = this.runtime;
     const { waitMs } = this.settings;
     const deadline = clock.now() + waitMs;
-    const waitController = new AbortController();
-    // This timer bounds the wait for the nodes even if a request hangs, and keeps the process alive meanwhile.
-    const cancel = clock.after(waitMs, () => waitController.abort(), 'keep-process-alive');
-    const timedOut = new Promise<undefined>((resolve) =>
-      waitController.signal.addEventListener('abort', () => resolve(undefined)),
-    );
+    const wait = startWait(clock, waitMs);
 
     // Read all sources: the cache file, the fallback file and the nodes.
     const cached = this.#cache && (await this.#waitAtMost(Math.max(waitMs, fileWaitMs), this.#cache.read()));
     if (cached) {
       this.values.loadCached(cached);
-      this.runtime.service?.onCacheRead?.(cached.configs);
+      service?.onCacheRead?.(cached.configs);
     }
-    const requiredKeys = this.runtime.service?.requiredKeys ?? this.#keysWithoutDefault;
     // The nodes are asked meanwhile, so that a file on a hung mount cannot use up their time.
-    const fallbackRead = this.#fallback?.read(requiredKeys);
-    const initialValues = await Promise.race([this.#initialRead.run(waitMs, waitController.signal), timedOut]);
-    cancel();
-    waitController.abort();
+    const fallbackRead = this.#fallback?.read(service?.requiredKeys ?? this.#keysWithoutDefault);
+    const nodeValues = await Promise.race([this.#initialRead.run(waitMs, wait.signal), wait.ended]);
+    wait.end();
     const fallbackConfigs = fallbackRead && (await this.#waitAtMost(fileWaitMs, fallbackRead));
     this.#fallback?.reportIfStillReading();
 
-    // Choose the values. Without a quorum's confirmation, a node's values are used unless the cached ones are newer.
-    const usesNodeValues = initialValues && (initialValues.isConfirmed || initialValues.index >= this.values.index);
-    /** The changes since the cache file was written, which the listeners have not seen. */
-    let missedChanges: StoredChanges | undefined;
-    if (usesNodeValues) missedChanges = this.values.initialize(initialValues);
-    else this.#startWithoutNode(fallbackConfigs);
-    if (fallbackConfigs && this.values.source === 'live')
-      this.#fallback?.checkAgainstNode(fallbackConfigs, [...this.values.configs.keys()]);
-    this.settings.overrides?.check((key) => this.values.find(key)?.text);
-    if (!initialValues?.isConfirmed) this.#saveMissedChanges();
-    if (!this.runtime.service?.readsOnce) this.#startWatching();
+    const missedChanges = this.#chooseValues(nodeValues, fallbackConfigs);
+    this.#checkLocalFiles(fallbackConfigs);
+    const isConfirmed = nodeValues?.isConfirmed ?? false;
+    if (!isConfirmed) this.#saveMissedChanges();
+    if (!service?.readsOnce) this.#startWatching();
 
-    // Wait briefly for the steps that a start can do without. They continue if they take longer.
-    const steps: Promise<void>[] = [];
-    if (this.#cache && this.values.source === 'live') steps.push(this.#cacheAndReplay(this.#cache, missedChanges));
-    if (initialValues?.isConfirmed) {
-      // A service that reads its configs only at startup must get the candidates and the warnings too.
-      if (this.#candidates) steps.push(this.#candidates.firstResponse);
-      steps.push(this.#defaultsCheck.run(this.#shutdown.signal));
-    }
+    const steps = this.#startOptionalSteps(isConfirmed, missedChanges);
     if (steps.length > 0) await this.#waitAtMost(Math.min(deadline - clock.now(), maxExtraWaitMs), Promise.all(steps));
   }
 
@@ -336,6 +362,39 @@ class Session implements ConfigSession {
       const cancel = this.runtime.clock.after(ms, () => resolve(undefined), 'keep-process-alive');
       step.finally(cancel).then(resolve, reject);
     });
+  }
+
+  /**
+   * Uses a node's values, unless no quorum has confirmed them and the cached ones are newer. If it uses them, it returns
+   * the changes since the cache file was written, which the listeners have not seen.
+   */
+  #chooseValues(
+    nodeValues: InitialValues | undefined,
+    fallbackConfigs: readonly ReceivedConfig[] | undefined,
+  ): StoredChanges | undefined {
+    if (nodeValues && (nodeValues.isConfirmed || nodeValues.index >= this.values.index))
+      return this.values.initialize(nodeValues);
+    this.#startWithoutNode(fallbackConfigs);
+    return undefined;
+  }
+
+  /** Compares the fallback file and the overrides file with the chosen values. */
+  #checkLocalFiles(fallbackConfigs: readonly ReceivedConfig[] | undefined): void {
+    if (fallbackConfigs && this.values.source === 'live')
+      this.#fallback?.checkAgainstNode(fallbackConfigs, [...this.values.configs.keys()]);
+    this.settings.overrides?.check((key) => this.values.find(key)?.text);
+  }
+
+  /** Starts the steps that a start can do without. `start` waits for them briefly, and they continue afterwards. */
+  #startOptionalSteps(isConfirmed: boolean, missedChanges: StoredChanges | undefined): readonly Promise<void>[] {
+    const steps: Promise<void>[] = [];
+    if (this.#cache && this.values.source === 'live') steps.push(this.#cacheAndReplay(this.#cache, missedChanges));
+    if (isConfirmed) {
+      // A service that reads its configs only at startup must get the candidates and the warnings too.
+      if (this.#candidates) steps.push(this.#candidates.firstResponse);
+      steps.push(this.#defaultsCheck.run(this.#shutdown.signal));
+    }
+    return steps;
   }
 
   /**
@@ -415,20 +474,21 @@ class Session implements ConfigSession {
     return keys?.filter((key) => !defaults.has(key)) ?? [];
   }
 
-  /** Uses the cached values, the fallback or the defaults when no node has sent newer ones. */
+  /** When no node has sent newer values, uses the first of: the cache, the fallback, a partial read, the defaults. */
   #startWithoutNode(fallbackConfigs: readonly ReceivedConfig[] | undefined): void {
-    const { keys, defaults, fallback, warn, waitMs } = this.settings;
-    const { source } = this.values;
-    const reasons =
-      [...this.#initialRead.errorsByNode.values()].join('; ').trim() || `no node responded within ${waitMs} ms`;
-    const detail = /[.?]$/.test(reasons) ? reasons : `${reasons}.`;
+    const { keys, fallback, warn } = this.settings;
+    const { service } = this.runtime;
     const { partial, isForbidden, isRejected } = this.#initialRead;
+    const detail = this.#describeNodeErrors();
     // The API key does not permit one of the configs. Unlike an outage, that never ends by itself, and a fallback
     // would present the forbidden config as a missing one.
     if (isForbidden) throw new ConfigError('invalid-option', detail);
-    const { service } = this.runtime;
     if (isRejected && service?.readsOnce) throw new ConfigError('invalid-option', detail);
-    if (fallbackConfigs && source !== 'cache') {
+
+    // The cached values are already loaded. They win over a partial read too, because the connection catches up right
+    // after startup, when listeners can see the changes.
+    if (this.values.source === 'cache') return warn(`Started with cached values, which may be stale: ${detail}`);
+    if (fallbackConfigs) {
       // A deployment with a wrong key must fail, or it would run unlisted and never get an update. The agent is exempt,
       // because it cannot fail instead: it waits for a new key in its file.
       if (!isRejected || service) {
@@ -437,20 +497,29 @@ class Session implements ConfigSession {
       }
       warn('Not using the fallback file, because the nodes reject the API key.');
     }
-    // With a cache, start from the cached values instead of the partial read. The connection catches up right after
-    // startup, when listeners can see the changes.
-    if (partial && source !== 'cache') {
+    if (partial) {
       this.values.replacePartial(partial);
       return warn(describeUnavailable(partial.unavailable, detail));
     }
+    this.#startWithDefaults(detail);
+  }
+
+  /** Throws `no-values` unless there are defaults, and every config in `keys` has one. */
+  #startWithDefaults(detail: string): void {
+    const { defaults, warn } = this.settings;
+    const hasDefaults = defaults.size > 0;
     const withoutDefault = this.#keysWithoutDefault;
-    if (source === 'cache') return warn(`Started with cached values, which may be stale: ${detail}`);
-    if (defaults.size > 0 && withoutDefault.length === 0) return warn(`Started with the defaults: ${detail}`);
-    const noDefaults =
-      withoutDefault.length > 0 && defaults.size > 0 ? `no defaults for ${withoutDefault.join(', ')}` : 'no defaults';
+    if (hasDefaults && withoutDefault.length === 0) return warn(`Started with the defaults: ${detail}`);
+    const noDefaults = hasDefaults ? `no defaults for ${withoutDefault.join(', ')}` : 'no defaults';
     throw new ConfigError(
       'no-values',
       `Could not load the configs from any node, and there are no cached values and ${noDefaults}: ${detail}`,
     );
+  }
+
+  #describeNodeErrors(): string {
+    const errors = [...this.#initialRead.errorsByNode.values()].join('; ').trim();
+    const reasons = errors || `no node responded within ${this.settings.waitMs} ms`;
+    return /[.?]$/.test(reasons) ? reasons : `${reasons}.`;
   }
 }

@@ -19,7 +19,7 @@ const profilePattern = /^[\p{L}\p{N}._+@-]+$/u;
 const mergedDocumentPattern = /\.(?:ya?ml|properties|json)$/;
 
 /** Parses the path after `/spring/`, which is still percent-encoded. */
-export function parseSpringRequest(path: string, { query, accept }: ResourceOptions = {}): SpringRequest {
+export function parseSpringRequest(path: string, options: ResourceOptions = {}): SpringRequest {
   const segments = path.split('/').map(decodeSegment);
   if (segments.length <= 2 && mergedDocumentPattern.test(segments.at(-1) ?? ''))
     rejectPath('Merged .yml, .properties and .json documents are not supported. Request /spring/NAME/PROFILES.');
@@ -28,17 +28,24 @@ export function parseSpringRequest(path: string, { query, accept }: ResourceOpti
     rejectPath('Request /spring/NAME/PROFILES, optionally followed by /LABEL or /LABEL/FILE.');
   const application = { names: parseNames(names), profiles: parseProfiles(profiles) };
   if (label === undefined) return application;
-  const usesDefaultLabel = folders.length === 0 && query?.has('useDefaultLabel') === true;
-  if (!usesDefaultLabel && !currentLabels.has(label))
+  const withResource = (file: string): SpringRequest => ({
+    ...application,
+    resource: { path: file, resolvesPlaceholders: resolvesPlaceholders(options) },
+  });
+  // In `/NAME/PROFILES/FILE?useDefaultLabel`, the file takes the place of the label.
+  if (folders.length === 0 && options.query?.has('useDefaultLabel') === true) return withResource(label);
+  if (!currentLabels.has(label))
     throw new SpringError(
       'label-not-found',
       'The only labels are main and master, which both mean the current values. Use an environment instead of a branch.',
     );
-  if (!usesDefaultLabel && folders.length === 0) return { ...application, label };
+  return folders.length === 0 ? { ...application, label } : withResource(folders.join('/'));
+}
+
+function resolvesPlaceholders({ query, accept }: ResourceOptions): boolean {
+  const isTurnedOff = /^(?:false|off|no|0)$/i.test(query?.get('resolvePlaceholders') ?? '');
   // Spring Cloud Config Server returns the unchanged file to a client that asks for binary data.
-  const resolvesPlaceholders =
-    !/^(?:false|off|no|0)$/i.test(query?.get('resolvePlaceholders') ?? '') && accept !== 'application/octet-stream';
-  return { ...application, resource: { path: usesDefaultLabel ? label : folders.join('/'), resolvesPlaceholders } };
+  return !isTurnedOff && accept !== 'application/octet-stream';
 }
 
 function parseNames(text: string): string[] {

@@ -46,28 +46,40 @@ export function applyPatch(
     if (step.op !== 'add' && current === undefined) fail('does not exist');
     if (step.op === 'test') {
       if (!isSameJsonValue(current, step.value, isEqualScalar)) fail('does not have the expected value');
-      continue;
-    }
-    const isInsertionOrRemoval = token !== undefined && isJsonArray(parent) && step.op !== 'replace';
-    if (isInsertionOrRemoval) {
+    } else if (token === undefined) {
+      // The empty path names the whole document.
+      document = step.op === 'remove' ? fail('cannot be removed; delete the config instead') : step.value;
+      writtenPaths.push(tokens);
+    } else if (isJsonArray(parent) && step.op !== 'replace') {
       const isEnd = token === '-' || token === String(parent.length);
       if (current === undefined && !isEnd) fail('is not a position in the list');
       const index = isEnd ? parent.length : Number(token);
-      if (step.op === 'remove') (parent as JsonValue[]).splice(index, 1);
-      else (parent as JsonValue[]).splice(index, 0, step.value);
+      insertOrRemove(parent as JsonValue[], index, step);
       writtenPaths = writtenPaths.flatMap((path) => shiftPath(path, parentTokens, index, step.op === 'add' ? 1 : -1));
     } else if (step.op === 'remove') {
-      if (token === undefined) fail('cannot be removed; delete the config instead');
-      else delete (parent as Record<string, JsonValue>)[token];
+      delete (parent as Record<string, JsonValue>)[token];
     } else {
-      if (token === undefined) document = step.value;
-      else if (isJsonArray(parent)) (parent as JsonValue[])[Number(token)] = step.value;
-      else if (isJsonObject(parent)) setOwnField(parent, token, step.value);
-      else fail('is not inside an existing object or list');
+      setChild(parent, token, step.value, fail);
       if (current !== undefined) writtenPaths.push(tokens);
     }
   }
   return { document, writtenPaths: writtenPaths.map(pointerOf) };
+}
+
+function insertOrRemove(list: JsonValue[], index: number, step: PatchStep): void {
+  if (step.op === 'remove') list.splice(index, 1);
+  else list.splice(index, 0, step.value);
+}
+
+function setChild(
+  parent: JsonValue | undefined,
+  token: string,
+  value: JsonValue,
+  fail: (reason: string) => never,
+): void {
+  if (isJsonArray(parent)) (parent as JsonValue[])[Number(token)] = value;
+  else if (isJsonObject(parent)) setOwnField(parent, token, value);
+  else fail('is not inside an existing object or list');
 }
 
 /** Adjusts a path to an insertion or removal in a list. Returns nothing if its entry was removed. */

@@ -151,13 +151,30 @@ function listText(text: string, list: AST.TOMLNode, items: readonly ListItem[]):
       continue;
     }
     const comma = index < lastIndex || hasTrailingComma ? ',' : '';
-    const followsBracket = parts.length === 1;
-    const isAddedOnNewLine = !old && isAtLineStart();
-    const indent = followsBracket || isAddedOnNewLine ? firstIndent : (old?.indent ?? ' ');
-    const lineEnd = old?.lineEnd ?? (isAtLineStart() ? '\n' : '');
-    // The item that was first had no space before it, but may now follow a comma.
-    const needsSpace = indent === '' && node === nodes[0] && !followsBracket && !isAtLineStart();
-    append((needsSpace ? ' ' : indent) + source + (old?.beforeComma ?? '') + comma + lineEnd);
+    const placement = {
+      followsBracket: parts.length === 1,
+      isAtLineStart: isAtLineStart(),
+      wasFirst: node === nodes[0],
+    };
+    const lineEnd = old?.lineEnd ?? (placement.isAtLineStart ? '\n' : '');
+    append(spaceBefore(old, placement, firstIndent) + source + (old?.beforeComma ?? '') + comma + lineEnd);
   }
   return parts.join('') + closing;
+}
+
+/** Where an item goes in the rebuilt list, and whether it was the first item of the old one. */
+interface Placement {
+  readonly followsBracket: boolean;
+  readonly isAtLineStart: boolean;
+  readonly wasFirst: boolean;
+}
+
+/** `old` is undefined for an added item. */
+function spaceBefore(old: Surroundings | undefined, placement: Placement, firstIndent: string): string {
+  const { followsBracket, isAtLineStart, wasFirst } = placement;
+  if (followsBracket) return firstIndent;
+  if (!old) return isAtLineStart ? firstIndent : ' ';
+  // When `[1]` becomes `[0, 1]`, the item that had no space before it follows a comma.
+  const needsSpace = old.indent === '' && wasFirst && !isAtLineStart;
+  return needsSpace ? ' ' : old.indent;
 }

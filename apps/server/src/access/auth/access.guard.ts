@@ -58,11 +58,11 @@ export class AccessGuard implements CanActivate {
     const consistency = isWrite ? linearizable : parseReadConsistency(request);
     const subject = { projectId: request.query['projectId'], ...request.params };
     const credential = await this.authentication.verify(request);
-    // `apply` checks users and roles, but not the email address in a client certificate, or If-None-Match.
-    const isCheckedAgain =
-      isCheckedAgainOnApply && context.certifiedEmails === undefined && context.ifNoneMatch === null;
     // An unconfirmed request skips the barrier below.
-    context.isUnconfirmed = isCheckedAgain && this.#isAllowedByRecentState(credential, permission, subject);
+    context.isUnconfirmed =
+      isCheckedAgainOnApply &&
+      canApplyCheckAll(context) &&
+      this.#isAllowedByRecentState(credential, permission, subject);
     // A session or API token that this node does not know may have just been created on another node, so catch up and
     // look again. An unknown caller is rejected here, before it can cause a 503 by asking for a consistency that no node has.
     const hasCustomConsistency = consistency.level === 'local' || consistency.minIndex !== null;
@@ -73,13 +73,8 @@ export class AccessGuard implements CanActivate {
     if (!context.isUnconfirmed) await this.consensus.barrier(consistency, context.deadline);
     context.stateIndex = () => this.consensus.appliedIndex;
     if (consistency.level === 'local') context.stateAgeMs = () => this.consensus.stateAgeMs;
-    const caller = this.authentication.requireCaller(credential);
-    if (context.certifiedEmails) requireOwnCertificate(context, requireActor(this.consensus.state, caller).email);
-    if (context.bodyRejection) throw context.bodyRejection;
-    if (!takesBody) rejectUnexpectedBody(request.body);
-    // The rate limit and the handler read the caller from the context.
-    Object.assign(context, caller);
-    context.sessionId = 'familyId' in credential ? credential.familyId : null;
+
+    const caller = this.#admitCaller(request, credential, takesBody);
     if (this.#isRateLimited) await this.userLimit.canActivate(execution);
     requireAllowedCredential(caller, allowsApiTokens);
     if (context.idempotencyKey !== null) {
@@ -89,6 +84,19 @@ export class AccessGuard implements CanActivate {
     }
     this.consensus.checkPermission(permission, caller, subject);
     return true;
+  }
+
+  /** Identifies the caller, and only then reports errors in the body. */
+  #admitCaller(request: ContextRequest, credential: Credential, takesBody: boolean): Caller {
+    const { context } = request;
+    const caller = this.authentication.requireCaller(credential);
+    if (context.certifiedEmails) requireOwnCertificate(context, requireActor(this.consensus.state, caller).email);
+    if (context.bodyRejection) throw context.bodyRejection;
+    if (!takesBody) rejectUnexpectedBody(request.body);
+    // The rate limit and the handler read the caller from the context.
+    Object.assign(context, caller);
+    context.sessionId = 'familyId' in credential ? credential.familyId : null;
+    return caller;
   }
 
   #isAllowedByRecentState(credential: Credential, permission: Permission, subject: PermissionSubject): boolean {
@@ -103,6 +111,10 @@ export class AccessGuard implements CanActivate {
     }
   }
 }
+
+/** `apply` checks users and roles, but not the email address in a client certificate, or If-None-Match. */
+const canApplyCheckAll = ({ certifiedEmails, ifNoneMatch }: ContextRequest['context']): boolean =>
+  certifiedEmails === undefined && ifNoneMatch === null;
 
 function requireAllowedCredential(caller: Caller, allowed: AllowedTokens | undefined): void {
   // The permission check that follows rejects an audit token, unless the route's rule names its scope.

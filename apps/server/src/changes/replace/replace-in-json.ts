@@ -50,15 +50,14 @@ export async function replaceInJson(
   let hasPartialMatch = false;
   for (const { 0: token, index: start } of content.matchAll(tokenPattern)) {
     if (slicer.isOver) await slicer.next();
-    const end = start + token.length;
     const isString = token.startsWith('"');
     const isMatch = isString ? token.includes(escapedFind) : canReplaceNumbers && token === find;
-    const isFieldName = content[end] === ':';
-    if (!isMatch || isFieldName) continue;
-    const isSecretName = isString && content[end] === '}' && content.endsWith(secretRefPrefix, start);
-    if (isSecretName) continue;
+    if (!isMatch) continue;
+    const end = start + token.length;
+    const role = roleOfToken(content, start, end);
+    if (role === 'field-name' || role === 'secret-name') continue;
+    const isTemplate = role === 'template';
     const text = isString ? (JSON.parse(token) as string) : token;
-    const isTemplate = isString && content[end] === '}' && content.endsWith(templatePrefix, start);
     // Only literals are searched. A template has literals and placeholders, and any other value is one literal.
     const segments = isTemplate ? parseTemplate(text) : [{ kind: 'literal', source: text }];
     let replaced = '';
@@ -79,6 +78,15 @@ export async function replaceInJson(
   }
   result += content.slice(copiedUpTo);
   return result === content ? undefined : result;
+}
+
+/** Tells from its surroundings what the string or number between these offsets is. */
+function roleOfToken(content: string, start: number, end: number): 'field-name' | 'secret-name' | 'template' | 'value' {
+  if (content[end] === ':') return 'field-name';
+  const isLastStringOfObject = content[start] === '"' && content[end] === '}';
+  if (!isLastStringOfObject) return 'value';
+  if (content.endsWith(secretRefPrefix, start)) return 'secret-name';
+  return content.endsWith(templatePrefix, start) ? 'template' : 'value';
 }
 
 function pointerAt(content: string, offset: number): string {

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
 import { isUnreviewableEmergency } from '../change-requests/protection/approvers';
 import { temporaryValues } from '../../content/pending-changes/change-request.table';
 import type { RequestContext } from '../../common/http/request-context';
@@ -8,6 +9,7 @@ import { includesVersion, removedRangesOf } from '../../content/configs/removed-
 import { everLinkedOwnersOf } from '../../content/secret-values/secret.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
+import type { StateView } from '../../storage/consensus/state/state';
 import { environmentOf } from '../../access/projects/environment.rules';
 import { findProjectLabel } from '../../access/projects/project.rules';
 import { type CopiedVersions, eraseVersionsAndCopies } from './commands/erase-copies.command';
@@ -26,6 +28,22 @@ const deletionsSql = `SELECT version FROM config_revisions
 const copiedVersionsSql = `SELECT project_id AS "projectId", array_agg(version ORDER BY version) AS versions
   FROM config_revisions WHERE source_project_id = $1 AND key = $2 AND source_version = ANY ($3) AND operation <> 'delete'
   GROUP BY project_id ORDER BY project_id`;
+
+/** The versions to erase, and what the replicated state had about them at the log index `checkedIndex`. */
+interface ErasureScope {
+  readonly config: ConfigName;
+  readonly versions: readonly number[];
+  readonly checkedIndex: number;
+  /** The base project and all its environments. The config's project is one of them. */
+  readonly familyIds: readonly string[];
+  /** The environments of the config's project. Change request items are cleared only in these and in that project. */
+  readonly environmentIds: readonly string[];
+  /** Identifies the items that may still be published, by the log index that wrote them (`contentIndex`). */
+  readonly itemIndexesInUse: ReadonlySet<number>;
+  /** False if a content is already pruned or erased, so that the search cannot find its copies. */
+  readonly hasAllContents: boolean;
+  readonly findDependencies: ReturnType<typeof searchDependencies>;
+}
 
 /**
  * Erases the contents of config versions, for example after a leak. Two kinds of copy are handled differently:
@@ -72,56 +90,29 @@ export class ErasuresService {
     const { projectId, key } = config;
     const { state, now, appliedIndex: checkedIndex } = this.consensus;
     requireVersions(state, config, versions);
-    const baseId = environmentOf(state, projectId)?.parentId ?? projectId;
-    const family = [baseId, ...environmentIdsOf(state, baseId)];
-    const environmentIds = environmentIdsOf(state, projectId);
-    // An emergency change blocks the erasure until it is acknowledged, provided that some user can acknowledge it.
-    const requests = activeRequestsOf(state, projectId).filter((request) => !isUnreviewableEmergency(state, request));
-    const findDependencies = searchDependencies(state, config, new Date(now).toISOString(), requests);
-    const unpublished = requests.filter((request) => request.state !== 'published');
-    // The items of a change request are identified by the log index that wrote them, its `contentIndex`.
-    const itemIndexesInUse = new Set(unpublished.map(({ contentIndex }) => contentIndex));
-    // The search cannot find the copies of a content that is already pruned or erased.
-    const removed = removedRangesOf(state, config);
-    const hasAllContents = !versions.some((version) => includesVersion(removed, version));
+    const scope = readScope(state, now, { config, versions, checkedIndex });
     const copiedVersions = await this.history.at(checkedIndex, deadline, (transaction) =>
       transaction.query<CopiedVersions[]>(copiedVersionsSql, [projectId, key, versions]),
     );
-    // The value is searched in the base project, all its environments, the consumers and the owners of linked configs,
-    // but change requests are cleared only here and in this project's own environments.
     const consumerIds = copiedVersions.map((copy) => copy.projectId);
-    const projectIds = [...new Set([...family, ...consumerIds, ...everLinkedOwnersOf(state, projectId)])];
+    const searchedIds = [...new Set([...scope.familyIds, ...consumerIds, ...everLinkedOwnersOf(state, projectId)])];
     const { deletion, dependencies, derivedItems, copies, textCopies } = await this.history.at(
       checkedIndex,
       deadline,
-      async (transaction) => ({
-        deletion: (await transaction.query<{ version: number }[]>(deletionsSql, [projectId, key, versions])).at(0),
-        dependencies: (await findDependencies(transaction)).filter(({ version }) => versions.includes(version)),
-        derivedItems: await findDerivedItems(transaction, config, versions, environmentIds),
-        copies: await findCopies(transaction, config, versions, projectIds),
-        // `copies` decides what is cleared. `textCopies` adds the matches of `find`, which are only reported.
-        textCopies: find === undefined ? undefined : await findCopies(transaction, config, versions, projectIds, find),
-      }),
+      (transaction) => searchHistory(transaction, scope, searchedIds, find),
     );
     if (deletion) reject('revision-not-found', `Version ${deletion.version} is a deletion and has no content.`);
-    // Clear the items that derive from the versions or hold their values, unless they may still be published.
-    const matchingItems = copies.items.filter((item) => item.projectId === projectId).map(({ index }) => index);
-    const itemIndexes = [...new Set([...derivedItems, ...matchingItems])].filter(
-      (index) => index <= checkedIndex && !itemIndexesInUse.has(index),
-    );
-    const reported = textCopies ?? copies;
-    const clearedProjectIds = [projectId, ...environmentIds];
-    const isCleared = (item: ContentCopies['items'][number]): boolean =>
-      clearedProjectIds.includes(item.projectId) && itemIndexes.includes(item.index);
-    const remainingItems = reported.items.filter((item) => !isCleared(item));
+
+    const itemIndexes = selectItemsToClear(scope, derivedItems, copies);
+    const remaining = withoutClearedItems(scope, textCopies ?? copies, itemIndexes);
     const onePerKind = new Map(dependencies.map((each) => [`${each.version} ${each.kind}`, each]));
     return {
       copiedVersions,
       erasure: { projectId, key, versions, dependencies: [...onePerKind.values()], itemIndexes, checkedIndex },
       response: {
         versions: [...new Set(versions)].sort((a, b) => a - b),
-        remainingCopies: this.#describeCopies(key, projectIds, { ...reported, items: remainingItems }),
-        isSearchComplete: textCopies ? textCopies.isComplete : copies.isComplete && hasAllContents,
+        remainingCopies: this.#describeCopies(key, searchedIds, remaining),
+        isSearchComplete: textCopies ? textCopies.isComplete : copies.isComplete && scope.hasAllContents,
       },
     };
   }
@@ -160,4 +151,66 @@ export class ErasuresService {
       })),
     ];
   }
+}
+
+function readScope(
+  state: StateView,
+  now: number,
+  { config, versions, checkedIndex }: Pick<ErasureScope, 'config' | 'versions' | 'checkedIndex'>,
+): ErasureScope {
+  const { projectId } = config;
+  const baseId = environmentOf(state, projectId)?.parentId ?? projectId;
+  // An emergency change blocks the erasure until it is acknowledged, provided that some user can acknowledge it.
+  const requests = activeRequestsOf(state, projectId).filter((request) => !isUnreviewableEmergency(state, request));
+  const unpublished = requests.filter((request) => request.state !== 'published');
+  const removed = removedRangesOf(state, config);
+  return {
+    config,
+    versions,
+    checkedIndex,
+    familyIds: [baseId, ...environmentIdsOf(state, baseId)],
+    environmentIds: environmentIdsOf(state, projectId),
+    itemIndexesInUse: new Set(unpublished.map(({ contentIndex }) => contentIndex)),
+    hasAllContents: !versions.some((version) => includesVersion(removed, version)),
+    findDependencies: searchDependencies(state, config, new Date(now).toISOString(), requests),
+  };
+}
+
+/** `copies` decides what is cleared. `textCopies` adds the matches of `find`, which are only reported. */
+async function searchHistory(
+  transaction: EntityManager,
+  { config, versions, environmentIds, findDependencies }: ErasureScope,
+  searchedIds: readonly string[],
+  find: string | undefined,
+) {
+  const { projectId, key } = config;
+  return {
+    deletion: (await transaction.query<{ version: number }[]>(deletionsSql, [projectId, key, versions])).at(0),
+    dependencies: (await findDependencies(transaction)).filter(({ version }) => versions.includes(version)),
+    derivedItems: await findDerivedItems(transaction, config, versions, environmentIds),
+    copies: await findCopies(transaction, config, versions, searchedIds),
+    textCopies: find === undefined ? undefined : await findCopies(transaction, config, versions, searchedIds, find),
+  };
+}
+
+/** Selects the items that derive from the versions or hold their values, unless they may still be published. */
+function selectItemsToClear(
+  { config, checkedIndex, itemIndexesInUse }: ErasureScope,
+  derivedItems: readonly number[],
+  copies: ContentCopies,
+): number[] {
+  const matchingItems = copies.items.filter((item) => item.projectId === config.projectId).map(({ index }) => index);
+  const candidates = [...new Set([...derivedItems, ...matchingItems])];
+  return candidates.filter((index) => index <= checkedIndex && !itemIndexesInUse.has(index));
+}
+
+function withoutClearedItems(
+  { config, environmentIds }: ErasureScope,
+  copies: ContentCopies,
+  clearedIndexes: readonly number[],
+): ContentCopies {
+  const clearedProjectIds = [config.projectId, ...environmentIds];
+  const isCleared = ({ projectId, index }: ContentCopies['items'][number]): boolean =>
+    clearedProjectIds.includes(projectId) && clearedIndexes.includes(index);
+  return { ...copies, items: copies.items.filter((item) => !isCleared(item)) };
 }

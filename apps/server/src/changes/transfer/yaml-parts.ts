@@ -103,6 +103,29 @@ const continuationLine = /^(?:[-:](?:\s|$)|[}\]])/;
 /** A Git merge conflict marker at the start of a line. No valid YAML looks like this. */
 const conflictMarker = /^(?:<{7}|={7}|>{7})(?: |$)/;
 
+interface Line {
+  /** A blank line may have a comment. A marker is `---`, `...` or a directive. */
+  readonly kind: 'blank' | 'marker' | 'content';
+  readonly indent: number;
+  readonly trimmed: string;
+}
+
+function classifyLine(text: string, lineNumber: number): Line {
+  const indent = text.search(/[^ ]/);
+  const trimmed = text.trim();
+  if (indent === 0 && conflictMarker.test(text))
+    rejectYaml('Unresolved merge conflict marker: keep the lines of one side', lineNumber);
+  if (trimmed === '' || trimmed.startsWith('#')) return { kind: 'blank', indent, trimmed };
+  return { kind: indent === 0 && documentMarker.test(trimmed) ? 'marker' : 'content', indent, trimmed };
+}
+
+/** `entryIndent` is the indentation of the earlier entries on this level, and undefined if there are none. */
+function startsEntry({ kind, indent, trimmed }: Line, entryIndent: number | undefined): boolean {
+  if (kind !== 'content') return false;
+  if (entryIndent === undefined) return true;
+  return indent <= entryIndent && !continuationLine.test(trimmed);
+}
+
 /** Groups lines by indentation into mappings that can be parsed separately. A section's header line is dropped. */
 async function* mappingsOf(lines: AsyncIterable<string>, progress: Progress): AsyncGenerator<Mapping, void> {
   let mapping: Mapping | undefined;
@@ -113,33 +136,30 @@ async function* mappingsOf(lines: AsyncIterable<string>, progress: Progress): As
   let entryIndent: number | undefined;
   for await (const text of lines) {
     const line = ++progress.lines;
-    const indent = text.search(/[^ ]/);
-    const trimmed = text.trim();
-    if (indent === 0 && conflictMarker.test(text))
-      rejectYaml('Unresolved merge conflict marker: keep the lines of one side', line);
-    const isBlank = trimmed === '' || trimmed.startsWith('#');
-    if (!isBlank && indent === 0 && documentMarker.test(trimmed)) {
+    const classified = classifyLine(text, line);
+    const { kind, indent, trimmed } = classified;
+    if (kind === 'marker') {
       // Markers before the content are ignored. After it, only the end marker `...` is allowed.
       if (topLevelIndent === undefined) continue;
       if (!trimmed.startsWith('...')) rejectYaml(multipleDocumentsMessage, line);
       isDocumentEnded = true;
       continue;
     }
-    if (!isBlank && isDocumentEnded) rejectYaml(multipleDocumentsMessage, line);
-    const startsEntryAt = (level: number | undefined): boolean =>
-      !isBlank && (level === undefined || (indent <= level && !continuationLine.test(trimmed)));
-    if (startsEntryAt(topLevelIndent)) {
+    if (kind === 'content' && isDocumentEnded) rejectYaml(multipleDocumentsMessage, line);
+
+    if (startsEntry(classified, topLevelIndent)) {
       if (/^ *\t/.test(text)) rejectYaml('YAML must be indented with spaces, but found a tab', line);
       if (mapping) yield mapping;
       topLevelIndent ??= indent;
       entryIndent = undefined;
       section = sectionHeader.exec(trimmed)?.[2] ?? null;
       mapping = section === null ? { section, line, text: '' } : undefined;
-    } else if (section !== null && startsEntryAt(entryIndent)) {
+    } else if (section !== null && startsEntry(classified, entryIndent)) {
       if (mapping) yield mapping;
       entryIndent ??= indent;
       mapping = { section, line, text: '' };
     }
+    // No mapping is open before the first field, or between a section's header and its first entry.
     if (!mapping) continue;
     mapping.text += `${text}\n`;
     if (mapping.text.length > maxPartChars)

@@ -6,15 +6,16 @@ import { linkedConfigsField, omitIfCopy } from '../changesets/linked-configs';
 import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import { type Proposal, ProposedChanges } from './proposed-changes';
 import { inBatches } from '../../common/batches';
+import type { ConfigName } from '../../common/config-name';
 import type { RequestContext } from '../../common/http/request-context';
 import { listNames } from '../../common/problems/list-names';
 import { reject, rejectionWithAdvice } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
-import { ConfigVersions } from '../../content/configs/history/config-versions';
+import { type ConfigVersion, ConfigVersions } from '../../content/configs/history/config-versions';
 import { findCopy, isCopy } from '../../content/configs/copies/copy.rules';
 import { configs, configTombstones, removedVersions } from '../../content/configs/tables/configs.table';
-import { HistoricalConfigs } from '../../content/configs/point-in-time/historical-configs';
+import { type HistoricalConfig, HistoricalConfigs } from '../../content/configs/point-in-time/historical-configs';
 import {
   classifyKeyAt,
   type HistoricalKey,
@@ -39,6 +40,14 @@ interface ChangedKey {
   readonly key: string;
   /** Undefined if the config did not exist then. */
   readonly past: HistoricalKey | undefined;
+}
+
+/** A config at the point in time. `past` and `pastVersion` are missing if it did not exist then. */
+interface PastConfig extends ConfigName {
+  readonly past: HistoricalConfig | undefined;
+  readonly pastVersion: ConfigVersion | null | undefined;
+  /** The base version to restore if `past` has none. */
+  readonly defaultBaseVersion: number | null;
 }
 
 /** Receives what the response reports besides the changes. */
@@ -166,7 +175,7 @@ export class RestorationsService {
     project: ProjectAtTime,
     changedKeyBatches: Iterable<readonly ChangedKey[]>,
     skippedKeys: ReadonlySet<string>,
-    { onPastContent, onCopy }: Observer,
+    observer: Observer,
     context: RequestContext,
   ): AsyncGenerator<ChangeInput, void> {
     const { projectId } = project;
@@ -184,22 +193,34 @@ export class RestorationsService {
         const lookUpVersion = await this.versions.readIncludingRemoved(pastConfigs);
         for (const { key } of batch) {
           const past = pastConfigsByKey.get(key);
-          const { content = null, contentRemoved } = (past && lookUpVersion(past)) ?? {};
-          const { state } = this.consensus;
-          const config = state.of(configs).get(projectId, key);
-          const copy = omitIfCopy(state, config) ?? omitIfCopy(state, past, 'past');
-          if (copy) {
-            if (contentRemoved || content !== (config?.content ?? null)) onCopy(copy);
-            continue;
-          }
-          if (past) requireNotRemoved({ key, version: past.version, contentRemoved });
-          onPastContent(content);
-          const { schemaId = null, baseVersion = baseVersions.get(key) ?? null } = past ?? {};
-          const restored = { content, schemaId, baseVersion };
-          const current = currentStateOf(state, { projectId, key });
-          if (!isSameState(current, restored)) yield changeToState({ projectId, key }, current, restored);
+          const pastVersion = past && lookUpVersion(past);
+          const defaultBaseVersion = baseVersions.get(key) ?? null;
+          const change = this.#changeToPast({ projectId, key, past, pastVersion, defaultBaseVersion }, observer);
+          if (change) yield change;
         }
       }
     }
+  }
+
+  /** Returns undefined if the config already is as it was then, or is or was a read-only copy. */
+  #changeToPast(
+    { projectId, key, past, pastVersion, defaultBaseVersion }: PastConfig,
+    { onPastContent, onCopy }: Observer,
+  ): ChangeInput | undefined {
+    const { content = null, contentRemoved } = pastVersion ?? {};
+    const { state } = this.consensus;
+    const config = state.of(configs).get(projectId, key);
+    const copy = omitIfCopy(state, config) ?? omitIfCopy(state, past, 'past');
+    if (copy) {
+      const mayDiffer = contentRemoved || content !== (config?.content ?? null);
+      if (mayDiffer) onCopy(copy);
+      return undefined;
+    }
+    if (past) requireNotRemoved({ key, version: past.version, contentRemoved });
+    onPastContent(content);
+    const { schemaId = null, baseVersion = defaultBaseVersion } = past ?? {};
+    const restored = { content, schemaId, baseVersion };
+    const current = currentStateOf(state, { projectId, key });
+    return isSameState(current, restored) ? undefined : changeToState({ projectId, key }, current, restored);
   }
 }

@@ -19,6 +19,7 @@ import { ConfigRevisionEntity } from '../../content/configs/tables/config-revisi
 import { ConfigVersions } from '../../content/configs/history/config-versions';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
+import type { StateView } from '../../storage/consensus/state/state';
 import { environmentOf } from '../../access/projects/environment.rules';
 import { projects } from '../../access/projects/projects.table';
 import type { ChangeInput } from '../changesets/change-input';
@@ -244,17 +245,12 @@ export class UndoPlans {
     allTakeovers: readonly TakeoverEntity[],
   ): Promise<ItemPlan> {
     const { state } = this.consensus;
-    const { projectId, key } = item;
     requireNotRemoved(item.before);
     requireNotRemoved(item.after);
-    const { content = null, schemaId = null } = item.before ?? {};
-    const before = { content, schemaId, baseVersion: item.baseBefore };
+    const before = stateBefore(item);
     const after = stateAfter(item);
     const takeovers = this.#groupTakeovers(allTakeovers.filter((row) => isSameConfig(row, item)));
-    // If the change is itself temporary, it owns some values or, before cluster version 4, the whole config.
-    const ownsValues = changesetId !== null && state.of(temporaryValues).get(projectId, key, changesetId) !== undefined;
-    const ownsConfig =
-      changesetId !== null && state.of(temporaryChanges).get(projectId, key)?.requestId === changesetId;
+    const { ownsValues, ownsConfig } = findOwnership(state, changesetId, item);
     const isExactUndo = isUnchangedSince(state, item, item.version);
     const undoesPromotion = before.baseVersion !== after.baseVersion;
     const base = undoesPromotion ? undefined : await this.#loadPromotedBase(item, before.baseVersion, current);
@@ -265,7 +261,7 @@ export class UndoPlans {
     const planned = {
       undoneVersion: item.version,
       ...(isExactUndo && { isExactUndo }),
-      ...((releasesValues || ownsConfig) && { releases: changesetId }),
+      ...((releasesValues || ownsConfig) && changesetId !== null && { releases: changesetId }),
       ...(restores.length > 0 && { restores }),
     };
     const change = { ...changeToState(item, current, target), planned };
@@ -273,6 +269,8 @@ export class UndoPlans {
     if (target.content === null) return { change, hasEffect: changesState, leftAlone, createsOverrides: false };
     // Even with the same content, the write is needed if it changes which values will expire.
     const hasEffect = changesState || releasesValues || restores.length > 0;
+    // Say the change promoted base version 2 over 1, and 3 was promoted later. The config then stays based on 3, so
+    // the restored values of 1 become overrides.
     const keepsNewerBase = target.baseVersion !== null && target.baseVersion !== before.baseVersion;
     const createsOverrides = undoesPromotion && keepsNewerBase && target.content !== current.content;
     return { change, hasEffect, leftAlone, createsOverrides };
@@ -363,6 +361,20 @@ function asRollback(item: ItemWithRevisions, revert: ChangeInput): ChangeInput |
   if (operation !== 'rollback' || targetVersion === null) return undefined;
   if (!('content' in revert) || jsonText(revert.content) !== item.before?.content) return undefined;
   return { projectId, key, operation, targetVersion, expectedVersion, planned: revert.planned };
+}
+
+/** A change that is itself temporary owns some values or, before cluster version 4, the whole config. */
+function findOwnership(state: StateView, changesetId: string | null, { projectId, key }: ConfigName) {
+  if (changesetId === null) return { ownsValues: false, ownsConfig: false };
+  return {
+    ownsValues: state.of(temporaryValues).get(projectId, key, changesetId) !== undefined,
+    ownsConfig: state.of(temporaryChanges).get(projectId, key)?.requestId === changesetId,
+  };
+}
+
+function stateBefore({ before, baseBefore }: ItemWithRevisions): ConfigState {
+  const { content = null, schemaId = null } = before ?? {};
+  return { content, schemaId, baseVersion: baseBefore };
 }
 
 function stateAfter({ after }: ItemWithRevisions): ConfigState {

@@ -146,15 +146,20 @@ export function sendProblem(request: Request, response: Response, failure: Rejec
   const isTemporary = problem.status === 503 || problem.status === 429;
   const retryAfter = Math.max(1, Math.ceil(retryAfterSeconds ?? 1));
   if (retryAfterSeconds !== undefined || isTemporary) response.setHeader('Retry-After', String(retryAfter));
-  const { stateIndex, stateAgeMs } = (request as Partial<ContextRequest>).context ?? {};
-  if (stateIndex && !response.hasHeader('X-Config-Index')) response.setHeader('X-Config-Index', String(stateIndex()));
-  if (stateAgeMs && !response.hasHeader('X-Config-Age'))
-    response.setHeader('X-Config-Age', formatConfigAge(stateAgeMs()));
+  setStateHeaders(request as Partial<ContextRequest>, response);
   if (etag !== undefined) response.setHeader('ETag', etag);
   if (allow) response.setHeader('Allow', allow.join(', '));
   if (problem.status === 401) response.setHeader('WWW-Authenticate', challengeOf(problem.code, request));
   if (isTemporary && isEventSource(request)) return sendEventSourceRetry(response, problem.code, retryAfter);
   response.status(problem.status).type('application/problem+json').send(JSON.stringify(problem));
+}
+
+/** Reports which state the request was answered from, unless the handler has already done so. */
+function setStateHeaders({ context }: Partial<ContextRequest>, response: Response): void {
+  const { stateIndex, stateAgeMs } = context ?? {};
+  if (stateIndex && !response.hasHeader('X-Config-Index')) response.setHeader('X-Config-Index', String(stateIndex()));
+  if (stateAgeMs && !response.hasHeader('X-Config-Age'))
+    response.setHeader('X-Config-Age', formatConfigAge(stateAgeMs()));
 }
 
 /** Some clients of Spring's protocol send their password only after a Basic challenge. */

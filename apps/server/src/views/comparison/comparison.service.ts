@@ -27,6 +27,9 @@ type ComparedConfig = Omit<ComparedConfigDto, 'changes' | 'fields'> & {
   readonly fields?: JsonText;
 };
 
+/** The differences of one config: a diff in `changes` or, if the query asks for it, a list in `fields`. */
+type Differences = Pick<ComparedConfig, 'changes' | 'fields' | 'omittedFields'>;
+
 /** The entries for one key on the left and right sides. */
 type KeyPair = readonly [left: HistoricalKey | undefined, right: HistoricalKey | undefined];
 
@@ -36,10 +39,21 @@ interface ConfigPair {
   readonly right: HistoricalConfig | undefined;
 }
 
-/** One side, with the contents that were loaded for the current batch. */
+/** One side, with the contents that were loaded for the current group of keys. */
 interface LoadedSide {
   readonly side: ComparedSide;
   readonly contents: SideContents;
+}
+
+/** The search for one page of results. */
+interface Search {
+  readonly left: ComparedSide;
+  readonly right: ComparedSide;
+  readonly query: CompareQuery;
+  readonly context: RequestContext;
+  readonly slicer: TimeSlicer;
+  /** A cache. A copy of a shared config references the secrets of the project that owns it, so there can be several. */
+  readonly changedSecretsByProject: Map<string, ChangedSecretsLookup>;
 }
 
 /** Upper limit on keys per batch. Batches start at the page size and double until the page is full. */
@@ -81,41 +95,45 @@ export class ComparisonService {
     context: RequestContext,
   ): AsyncGenerator<SearchResult<ComparedConfig>, void> {
     const slicer = new TimeSlicer();
-    // A copy of a shared config references the secrets of the project that owns it, so there can be several lookups.
-    const changedSecretsByProject = new Map<string, ChangedSecretsLookup>();
-    const { limit, key, differing = false, markRemoved = false, fields: listsFields = false } = query;
+    const search: Search = { left, right, query, context, slicer, changedSecretsByProject: new Map() };
     let { after } = query;
-    for (let batchSize = limit + 1; ; batchSize = Math.min(2 * batchSize, maxKeysPerBatch)) {
+    for (let batchSize = query.limit + 1; ; batchSize = Math.min(2 * batchSize, maxKeysPerBatch)) {
       if (context.deadline.isExpired) reject('timeout');
-      const { state } = this.consensus;
-      // A single `key` is listed as a prefix, and the longer keys are then dropped.
-      const range = { prefix: key ?? '', after };
-      const listed = take(joinByKey(listKeysAt(state, left, range), listKeysAt(state, right, range)), batchSize);
-      const keys = key === undefined ? listed : listed.filter((pair) => keyOf(pair) === key);
-      const pairs = await this.#loadPairs(left, right, differing ? keys.filter(mayDiffer) : keys, context);
-      for (const batch of inBatches(pairs, batchLimits, (pair) => (pair.left?.bytes ?? 0) + (pair.right?.bytes ?? 0))) {
-        const [leftEntries, rightEntries] = [batch.map((pair) => pair.left), batch.map((pair) => pair.right)];
-        const leftContents = await this.sides.contentsOf(left, leftEntries, markRemoved);
-        const rightContents = await this.sides.contentsOf(right, rightEntries, markRemoved);
-        for (const pair of batch) {
-          const ownerId = secretsProjectOf(pair.right ?? right);
-          const changedSecretsIn =
-            changedSecretsByProject.get(ownerId) ?? (await this.#findChangedSecrets(ownerId, left, right, context));
-          changedSecretsByProject.set(ownerId, changedSecretsIn);
-          const item = await this.#compare(
-            pair,
-            { side: left, contents: leftContents },
-            { side: right, contents: rightContents },
-            changedSecretsIn,
-            listsFields,
-            context,
-          );
-          yield { key: pair.key, item: item.differs || !differing ? item : undefined };
-          await slicer.next();
-        }
-      }
+      const keys = this.#listKeys(search, after, batchSize);
+      const pairs = await this.#loadPairs(left, right, query.differing ? keys.filter(mayDiffer) : keys, context);
+      for (const group of inBatches(pairs, batchLimits, bytesOf)) yield* this.#compareGroup(search, group);
       if (keys.length < batchSize) return;
       after = keyOf(keys.at(-1));
+      await slicer.next();
+    }
+  }
+
+  #listKeys({ left, right, query: { key } }: Search, after: string | undefined, maxKeys: number): readonly KeyPair[] {
+    const { state } = this.consensus;
+    // A single `key` is listed as a prefix, and the longer keys are then dropped.
+    const range = { prefix: key ?? '', after };
+    const listed = take(joinByKey(listKeysAt(state, left, range), listKeysAt(state, right, range)), maxKeys);
+    return key === undefined ? listed : listed.filter((pair) => keyOf(pair) === key);
+  }
+
+  /** Loads the contents of the pairs, and yields a result for each. With `differing`, an equal pair has no `item`. */
+  async *#compareGroup(
+    search: Search,
+    pairs: readonly ConfigPair[],
+  ): AsyncGenerator<SearchResult<ComparedConfig>, void> {
+    const { left, right, context, slicer, changedSecretsByProject } = search;
+    const { differing = false, markRemoved = false } = search.query;
+    const leftConfigs = pairs.map((pair) => pair.left);
+    const rightConfigs = pairs.map((pair) => pair.right);
+    const leftSide = { side: left, contents: await this.sides.contentsOf(left, leftConfigs, markRemoved) };
+    const rightSide = { side: right, contents: await this.sides.contentsOf(right, rightConfigs, markRemoved) };
+    for (const pair of pairs) {
+      const ownerId = secretsProjectOf(pair.right ?? right);
+      const changedSecretsIn =
+        changedSecretsByProject.get(ownerId) ?? (await this.#findChangedSecrets(ownerId, left, right, context));
+      changedSecretsByProject.set(ownerId, changedSecretsIn);
+      const item = await this.#compare(pair, leftSide, rightSide, changedSecretsIn, search);
+      yield { key: pair.key, item: item.differs || !differing ? item : undefined };
       await slicer.next();
     }
   }
@@ -153,40 +171,34 @@ export class ComparisonService {
     });
   }
 
-  /** Compares one config. With `listsFields`, the differences are returned in `fields`, and `changes` is empty. */
+  /** Compares one config. */
   async #compare(
-    { key, left, right }: ConfigPair,
+    pair: ConfigPair,
     leftSide: LoadedSide,
     rightSide: LoadedSide,
     changedSecretsIn: ChangedSecretsLookup,
-    listsFields: boolean,
-    context: RequestContext,
+    { query, context }: Search,
   ): Promise<ComparedConfig> {
-    const versions = [leftSide.contents.versionOf(left), rightSide.contents.versionOf(right)];
+    const { key, left, right } = pair;
+    const leftVersion = leftSide.contents.versionOf(left);
+    const rightVersion = rightSide.contents.versionOf(right);
     // If either content was pruned or erased, both count as missing, and only the version numbers can be compared.
-    const removalMark = removalMarkOf(...versions);
-    const [leftContent = null, rightContent = null] = removalMark.contentRemoved
-      ? []
-      : versions.map((version) => version?.content);
+    const removalMark = removalMarkOf(leftVersion, rightVersion);
+    const isRemoved = removalMark.contentRemoved !== undefined;
+    const leftContent = isRemoved ? null : (leftVersion?.content ?? null);
+    const rightContent = isRemoved ? null : (rightVersion?.content ?? null);
+
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
-    const changes = listsFields ? new JsonText('[]') : await diffContents(leftContent, rightContent, budget.remaining);
-    const fieldList =
-      listsFields && left && right
-        ? await fieldJobs.listFields({
-            left: this.sides.toFieldSide(leftSide.side, left, leftSide.contents),
-            right: this.sides.toFieldSide(rightSide.side, right, rightSide.contents),
-            maxBytes: budget.remaining,
-          })
-        : undefined;
-    const fields = fieldList && new JsonText(fieldList.text);
-    budget.spend(fields ?? changes);
-    const hasChanges = (fields ?? changes).text !== '[]' || Boolean(fieldList?.omitted);
-    const changedOnRight = new Set(changedSecretsIn(rightContent));
-    const changedSecrets = changedSecretsIn(leftContent).filter((name) => changedOnRight.has(name));
-    const differs = removalMark.contentRemoved
-      ? left?.projectId !== right?.projectId || left?.version !== right?.version
-      : hasChanges || left?.schemaId !== right?.schemaId || changedSecrets.length > 0;
-    const listsOverrides = differs && !removalMark.contentRemoved;
+    const differences: Differences = query.fields
+      ? await this.#listFields(pair, leftSide, rightSide, budget.remaining)
+      : { changes: await diffContents(leftContent, rightContent, budget.remaining) };
+    budget.spend(differences.fields ?? differences.changes);
+    const changedSecrets = changedSecretsInBoth(leftContent, rightContent, changedSecretsIn);
+    const differs = isRemoved
+      ? !isSameVersion(pair)
+      : hasDifferences(differences) || left?.schemaId !== right?.schemaId || changedSecrets.length > 0;
+
+    const listsOverrides = differs && !isRemoved;
     const toSideDto = (config: HistoricalConfig | undefined, { side, contents }: LoadedSide) =>
       config ? this.sides.toDto(side, config, listsOverrides ? contents : undefined, budget, context) : null;
     return {
@@ -195,14 +207,48 @@ export class ComparisonService {
       left: await toSideDto(left, leftSide),
       right: await toSideDto(right, rightSide),
       ...removalMark,
-      ...plainDataMarkOf(versions[1], versions[0]),
-      changes,
-      fields,
-      omittedFields: fieldList?.omitted || undefined,
+      ...plainDataMarkOf(rightVersion, leftVersion),
+      changes: differences.changes,
+      fields: differences.fields,
+      omittedFields: differences.omittedFields,
       ...(changedSecrets.length > 0 && { changedSecrets }),
     };
   }
+
+  /** Leaves `changes` empty. A config that exists on only one side has no `fields` either. */
+  async #listFields(
+    { left, right }: ConfigPair,
+    leftSide: LoadedSide,
+    rightSide: LoadedSide,
+    maxBytes: number,
+  ): Promise<Differences> {
+    const changes = new JsonText('[]');
+    if (!left || !right) return { changes };
+    const { text, omitted } = await fieldJobs.listFields({
+      left: this.sides.toFieldSide(leftSide.side, left, leftSide.contents),
+      right: this.sides.toFieldSide(rightSide.side, right, rightSide.contents),
+      maxBytes,
+    });
+    return { changes, fields: new JsonText(text), omittedFields: omitted > 0 ? omitted : undefined };
+  }
 }
+
+const hasDifferences = ({ changes, fields, omittedFields }: Differences): boolean =>
+  (fields ?? changes).text !== '[]' || omittedFields !== undefined;
+
+const isSameVersion = ({ left, right }: ConfigPair): boolean =>
+  left?.projectId === right?.projectId && left?.version === right?.version;
+
+function changedSecretsInBoth(
+  leftContent: string | null,
+  rightContent: string | null,
+  changedSecretsIn: ChangedSecretsLookup,
+): string[] {
+  const changedOnRight = new Set(changedSecretsIn(rightContent));
+  return changedSecretsIn(leftContent).filter((name) => changedOnRight.has(name));
+}
+
+const bytesOf = ({ left, right }: ConfigPair): number => (left?.bytes ?? 0) + (right?.bytes ?? 0);
 
 const keyOf = (keyPair: KeyPair | undefined): string => (keyPair?.[0] ?? keyPair?.[1])?.key ?? '';
 

@@ -69,6 +69,9 @@ const publishOptionsOf = ({ until, publishOnApproval }: CreateRequestDto): Publi
   isImmediate: Boolean(until) && publishOnApproval !== false,
 });
 
+const rejectEmptyPromotion = (reason: string): never =>
+  reject('request-not-ready', `There is nothing to promote. ${reason}`);
+
 function ignoreRejection(error: unknown): void {
   if (!(error instanceof Rejected)) throw error;
 }
@@ -103,15 +106,19 @@ export class ChangeRequestsService {
     if (this.consensus.findRepeated(context))
       return this.#toResponse((await this.#resume(context, publishOptions)).ids, context);
     const metadata = parseMetadata(this.consensus.state, dto);
-    if (dto.items) {
-      const items = await parseChangeInputs(dto.items);
-      const undo = await this.#verifyUndo(dto.reverts, items, context);
-      return this.#toResponse(
-        await this.openAll({ ...metadata, ...undo }, [{ items, isLast: true }], context, publishOptions),
-        context,
-      );
-    }
-    // A body without items asks for a promotion to an environment, whose items the server computes.
+    if (!dto.items) return this.#openPromotion(dto, metadata, context);
+    const items = await parseChangeInputs(dto.items);
+    const undo = await this.#verifyUndo(dto.reverts, items, context);
+    const ids = await this.openAll({ ...metadata, ...undo }, [{ items, isLast: true }], context, publishOptions);
+    return this.#toResponse(ids, context);
+  }
+
+  /** A body without items asks for a promotion to an environment, whose items the server computes. */
+  async #openPromotion(
+    dto: CreateRequestDto,
+    metadata: ChangeRequestMetadata,
+    context: RequestContext,
+  ): Promise<ChangeRequestResponse> {
     const { projectId, ...scope } = parsePromotion(dto);
     const { skipped, unmerged, linkedConfigs, ...changes } = await this.promotions.plannedChanges(
       projectId,
@@ -119,21 +126,14 @@ export class ChangeRequestsService {
       context,
     );
     const batches = this.series.toBatches({ title: dto.title, ...intentOf(dto), ...changes }, metadata, context);
-    const ids = await this.openAll(
-      { ...metadata, note: withUnmergedNotice(metadata.note, unmerged) },
-      batches,
-      context,
-      publishOptions,
-    );
-    if (ids.length === 0 && unmerged[0])
-      reject('request-not-ready', `There is nothing to promote. ${unmerged[0].message}`);
-    if (ids.length === 0 && skipped[0])
-      reject(
-        'request-not-ready',
-        `There is nothing to promote. ${skipped[0].key} is skipped while it holds a temporary value.`,
-      );
-    if (ids.length === 0 && linkedConfigs[0])
-      reject('request-not-ready', `There is nothing to promote. ${linkedConfigs[0].message}`);
+    const note = withUnmergedNotice(metadata.note, unmerged);
+    const ids = await this.openAll({ ...metadata, note }, batches, context, publishOptionsOf(dto));
+    if (ids.length === 0) {
+      // If no config was left out, `#toResponse` rejects with a general message.
+      if (unmerged[0]) rejectEmptyPromotion(unmerged[0].message);
+      if (skipped[0]) rejectEmptyPromotion(`${skipped[0].key} is skipped while it holds a temporary value.`);
+      if (linkedConfigs[0]) rejectEmptyPromotion(linkedConfigs[0].message);
+    }
     const response = await this.#toResponse(ids, context);
     return {
       ...response,

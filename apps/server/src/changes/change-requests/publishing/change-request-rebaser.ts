@@ -8,6 +8,7 @@ import type { RequestContext } from '../../../common/http/request-context';
 import { ErrorList } from '../../../common/problems/input-errors';
 import { Rejected, reject } from '../../../common/problems/rejected';
 import { ConfigHistory } from '../../../content/configs/history/config-history';
+import type { ConfigEntity } from '../../../content/configs/tables/config.entity';
 import { configs } from '../../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { runMerge } from '../../environments/merge/merge-reply';
@@ -27,6 +28,8 @@ const conflict = (causes: string | readonly string[]): RebaseResult => ({
   kind: 'conflict',
   messages: [causes].flat().map((cause) => `${cause}; edit the change request to resolve the conflict`),
 });
+
+const alsoChanged = (subject: string): string => `${subject} was also changed by someone else`;
 
 const deletionConflict = (key: string): RebaseResult => ({
   kind: 'conflict',
@@ -123,28 +126,41 @@ export class ChangeRequestRebaser {
       ...(inverses.length > 0 && { temporary: { content: current.content, inverses } }),
       byLines: true,
     });
-    const alsoChanged = (subject: string): string => `${subject} was also changed by someone else`;
     if (conflicting.length > 0)
       return conflict(conflicting.map(({ pointer }) => alsoChanged(shorten(key + pointer, 180))));
-    const { schemaId } = item;
-    const changesSchema = schemaId !== null && schemaId !== ancestor?.schemaId && schemaId !== current.schemaId;
-    const hasSchemaChangedSince = ancestor !== undefined && current.schemaId !== ancestor.schemaId;
-    if (changesSchema && hasSchemaChangedSince) return conflict(alsoChanged(`the schema of ${key}`));
-    if (mergedContent === null || (mergedContent === current.content && !changesSchema))
-      return { kind: 'already-applied' };
-    // The item keeps its flag, unless the merge may have added `$template` values of the other kind.
-    const flag = item.hasTemplates === true;
-    const keepsFlag = flag === hasTemplates(current) || templatesIn(current.content).length === 0;
-    const change: ChangeInput = {
-      projectId,
-      key,
-      operation: 'update',
-      content: new JsonText(mergedContent),
-      expectedVersion: current.version,
-      ...baseVersionField(item),
-      ...(changesSchema && { schemaId }),
-      ...(keepsFlag && { hasTemplates: flag }),
-    };
-    return { kind: 'rebased', change };
+    return toRebasedUpdate(item, mergedContent, current, ancestor);
   }
+}
+
+/** Completes a merge of the contents that had no conflict, by merging the schema and the templates flag. */
+function toRebasedUpdate(
+  item: RequestItemEntity,
+  mergedContent: string | null,
+  current: ConfigEntity,
+  ancestor: Pick<ConfigEntity, 'schemaId'> | undefined,
+): RebaseResult {
+  const { projectId, key, schemaId } = item;
+  const changesSchema = schemaId !== null && schemaId !== ancestor?.schemaId && schemaId !== current.schemaId;
+  const hasSchemaChangedSince = ancestor !== undefined && current.schemaId !== ancestor.schemaId;
+  if (changesSchema && hasSchemaChangedSince) return conflict(alsoChanged(`the schema of ${key}`));
+  if (mergedContent === null || (mergedContent === current.content && !changesSchema))
+    return { kind: 'already-applied' };
+  const change: ChangeInput = {
+    projectId,
+    key,
+    operation: 'update',
+    content: new JsonText(mergedContent),
+    expectedVersion: current.version,
+    ...baseVersionField(item),
+    ...(changesSchema && { schemaId }),
+    ...templatesField(item, current),
+  };
+  return { kind: 'rebased', change };
+}
+
+/** The item keeps its flag, unless the merge may have added `$template` values of the other kind. */
+function templatesField(item: RequestItemEntity, current: ConfigEntity): { readonly hasTemplates?: boolean } {
+  const flag = item.hasTemplates === true;
+  const keepsFlag = flag === hasTemplates(current) || templatesIn(current.content).length === 0;
+  return keepsFlag ? { hasTemplates: flag } : {};
 }

@@ -9,7 +9,7 @@ import { ChangesetWriter } from '../../changesets/changeset-writer';
 import { SupersededRollouts } from '../../changesets/warnings/superseded-rollouts';
 import { isUnchangedSince, lastVersionOf } from '../../changesets/changeset.rules';
 import { isTextGuard, replacementPatch } from '../../changesets/patches/patch-content';
-import { projectsVisibleTo } from '../../changesets/visible-projects';
+import { isVisible, projectsVisibleTo, type VisibleProjects } from '../../changesets/visible-projects';
 import type { RequestContext } from '../../../common/http/request-context';
 import { ResponseBudget } from '../../../common/http/pagination/response-budget';
 import { reject, Rejected, type InputError } from '../../../common/problems/rejected';
@@ -31,7 +31,13 @@ import { namedSchema } from '../../../content/schemas/named-schema';
 import { schemas } from '../../../content/schemas/schemas.table';
 import { toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
-import type { RequestWithChangesDto, OwnedValuesDto, RequestItemDto, RotationDto } from '../input/change-request.dto';
+import type {
+  RequestWithChangesDto,
+  OwnedValuesDto,
+  RequestDto,
+  RequestItemDto,
+  RotationDto,
+} from '../input/change-request.dto';
 import type { ChangeRequestEntity } from '../../../content/pending-changes/change-request.entity';
 import { requireChangeRequest } from '../../../content/write-gate/change-request.rules';
 import {
@@ -112,10 +118,7 @@ export class ChangeRequestReader {
     const { contentIndex } = stored.closed ?? active ?? reject('request-not-found');
     const projectIds = requireVisibleProjectIds(stored.events, contentIndex);
     const pending = active?.state === 'published' ? undefined : active;
-    const visibleItems = stored.items
-      .filter(({ projectId }) => visibleProjects === null || visibleProjects.has(projectId))
-      // Items in deleted projects are shown only once the change request is closed.
-      .filter(({ projectId }) => stored.closed !== null || state.of(projects).get(projectId) !== undefined);
+    const visibleItems = selectVisibleItems(state, stored, visibleProjects);
     const reasons = pending ? await this.contents.findOutdated(pending, visibleItems, context.deadline) : [];
     const { items, writes } = await this.#toItemViews(id, stored, visibleItems, pending, reasons, context);
     const now = new Date(this.consensus.now).toISOString();
@@ -125,9 +128,7 @@ export class ChangeRequestReader {
       ? toClosedView(state, context, stored.closed, projectIds)
       : toActiveView(state, context, active ?? reject('request-not-found'), viewContext);
     const note = stored.events.find(({ index }) => index === contentIndex)?.note ?? null;
-    // A safeguard error blocks publishing, unless the change request is an undo (`reverts`).
-    const isBlocked = view.reverts === null && items.some(({ errors }) => errors.some(isSafeguardError));
-    const actions = isBlocked ? view.actions.filter((action) => action !== 'publish') : view.actions;
+    const actions = withoutBlockedActions(view, items);
     const events = this.#toEventViews(stored.events, projectIds, context);
     const rotation = toRotationView(state, stored.closed ?? active ?? {}, projectIds);
     const warnings = pending ? await this.#findWarnings(pending, writes, context) : [];
@@ -180,7 +181,7 @@ export class ChangeRequestReader {
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     const restoreItems = pending ? await this.#findRestoreItems(pending, allItems, context) : [];
     for (const [position, item] of visibleItems.entries()) {
-      const { projectId, key, operation, schemaId } = item;
+      const { projectId, key, operation } = item;
       const { state } = this.consensus;
       const input =
         pending && (restoreItems.find((other) => isSameConfig(other, item)) ?? toChangeInput(item, pending));
@@ -189,17 +190,11 @@ export class ChangeRequestReader {
       const preview = canPreview ? await this.#previewPatch(state, item, pending) : undefined;
       const comparison = preview ?? compareAsStored(item, replacedRevisions);
       const contentFields = await toContentFields(comparison, budget);
-      const { before, after, wasDeleted, writtenPaths, contentRemoved } = comparison;
-      if (input && canPreview && !contentRemoved) {
-        const contents = { currentContent: before?.content ?? null, content: after.content, writtenPaths };
-        writes.push(toCheckedWrite(input, contents));
-      }
+      if (input && canPreview && !comparison.contentRemoved) writes.push(toCheckedWrite(input, contentsOf(comparison)));
+      const { before, after, wasDeleted } = comparison;
       const { expectedVersion } = after;
-      const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
-      // Ignore versions that only rotated a secret, because they do not make the item outdated.
-      const currentVersion = isUnchangedSince(state, item, expectedVersion)
-        ? expectedVersion
-        : lastVersionOf(state, item);
+      const schema = item.schemaId === null ? undefined : state.of(schemas).get(item.schemaId);
+      const currentVersion = currentVersionOf(state, item, expectedVersion);
       const owned = await this.#findOwnedValues(requestId, item);
       if (owned) budget.spend(owned);
       views.push({
@@ -306,6 +301,33 @@ function requireVisibleProjectIds(visibleEvents: readonly RequestEventEntity[], 
   const projectIds = visibleEvents.filter(({ index }) => index >= lastEditIndex).map(({ projectId }) => projectId);
   return projectIds.length > 0 ? [...new Set(projectIds)] : reject('request-not-found');
 }
+
+/** Items in deleted projects are shown only once the change request is closed. */
+function selectVisibleItems(
+  state: StateView,
+  { items, closed }: StoredHistory,
+  visibleProjects: VisibleProjects,
+): readonly RequestItemEntity[] {
+  const visibleItems = items.filter(({ projectId }) => isVisible(visibleProjects, projectId));
+  if (closed !== null) return visibleItems;
+  return visibleItems.filter(({ projectId }) => state.of(projects).get(projectId) !== undefined);
+}
+
+/** A safeguard error blocks publishing, unless the change request is an undo (`reverts`). */
+function withoutBlockedActions({ actions, reverts }: RequestDto, items: readonly ItemView[]): RequestDto['actions'] {
+  const isBlocked = reverts === null && items.some(({ errors }) => errors.some(isSafeguardError));
+  return isBlocked ? actions.filter((action) => action !== 'publish') : actions;
+}
+
+/** Ignores versions that only rotated a secret, because they do not make the item outdated. */
+const currentVersionOf = (state: StateView, item: RequestItemEntity, expectedVersion: number): number =>
+  isUnchangedSince(state, item, expectedVersion) ? expectedVersion : lastVersionOf(state, item);
+
+const contentsOf = ({ before, after, writtenPaths }: Comparison) => ({
+  currentContent: before?.content ?? null,
+  content: after.content,
+  writtenPaths,
+});
 
 function toRotationView(
   state: StateView,

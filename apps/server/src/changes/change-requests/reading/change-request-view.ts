@@ -122,15 +122,10 @@ export function toActiveView(
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const projectIds = requiredRoles.map(({ projectId }) => projectId).filter((id) => visibleProjects?.has(id) ?? true);
   const seesAllProjects = projectIds.length === requiredRoles.length;
-  const byProject = projectApprovalsOf(state, changeRequest);
-  // Approvers who have lost their role do not count.
-  const approvers = approversOf(changeRequest).filter((id) => byProject.some((entry) => entry.approvers.includes(id)));
-  const missingApprovals = Math.max(...byProject.map(missingApprovalsOf));
-  const isApproved = changeRequest.state === 'open' && missingApprovals === 0;
+  const approvals = describeApprovals(state, caller, changeRequest, { requiredRoles, visibleIds: projectIds });
+  const isApproved = changeRequest.state === 'open' && approvals.isComplete;
   const isOutdated = outdatedReason !== undefined;
-  const approvalProgress = approvalProgressOf(state, caller, changeRequest, byProject);
-  const approvalProblem = missingApprovals > 0 ? describeMissingApprovals(missingApprovals, approvalProgress) : null;
-  const blocker = findBlocker(state, changeRequest, { now, outdatedReason, isInvalid }, approvalProblem);
+  const blocker = findBlocker(state, changeRequest, { now, outdatedReason, isInvalid }, approvals.problem);
   const isReady = blocker === null;
   const isPublishedTemporary = changeRequest.state === 'published' && changeRequest.until !== null;
   const status: Status = isPublishedTemporary
@@ -143,19 +138,9 @@ export function toActiveView(
   const isPastExpiry = hasMissedExpiry(changeRequest, now);
   const needsAuthor = changeRequest.state !== 'published' && findAuthorProblem(state, changeRequest) !== undefined;
   return {
-    ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvers) }, projectIds),
+    ...commonFields(state, caller, { ...changeRequest, approvals: joinIds(approvals.approvers) }, projectIds),
     ...status,
-    // Released clients compute the missing approvals as `approvalsNeeded - approvals.length`.
-    approvalsNeeded: missingApprovals > 0 ? approvers.length + missingApprovals : approvalsNeeded(state, requiredRoles),
-    projectApprovals: byProject
-      .filter(({ projectId }) => projectIds.includes(projectId))
-      .map((entry) => ({
-        projectId: entry.projectId,
-        needed: entry.needed,
-        missing: missingApprovalsOf(entry),
-        approvals: entry.approvers.map((id) => ({ id, name: actorName(state, caller, id, projectIds) })),
-      })),
-    ...(approvalProgress && { approvalProgress }),
+    ...approvals.fields,
     // `isBehind` is the API's name for outdated.
     isBehind: isOutdated,
     ...(outdatedReason?.isConflict && { hasConflict: true }),
@@ -173,6 +158,50 @@ export function toActiveView(
       isPastExpiry,
       isLive: status.isLive,
     }),
+  };
+}
+
+interface Approvals {
+  /** The approvers who count. Those who have lost their role do not. */
+  readonly approvers: readonly string[];
+  readonly isComplete: boolean;
+  /** Describes the missing approvals, if there are any. */
+  readonly problem: string | null;
+  readonly fields: Pick<RequestDto, 'approvalsNeeded' | 'projectApprovals' | 'approvalProgress'>;
+}
+
+/** Counts the approvals in all projects, but lists only those in the projects that the caller can see. */
+function describeApprovals(
+  state: StateView,
+  caller: Caller,
+  changeRequest: ChangeRequestEntity,
+  {
+    requiredRoles,
+    visibleIds,
+  }: { readonly requiredRoles: ReturnType<typeof requiredRolesOf>; readonly visibleIds: readonly string[] },
+): Approvals {
+  const byProject = projectApprovalsOf(state, changeRequest);
+  const approvers = approversOf(changeRequest).filter((id) => byProject.some((entry) => entry.approvers.includes(id)));
+  const missingCount = Math.max(...byProject.map(missingApprovalsOf));
+  const approvalProgress = approvalProgressOf(state, caller, changeRequest, byProject);
+  const projectApprovals = byProject
+    .filter(({ projectId }) => visibleIds.includes(projectId))
+    .map((entry) => ({
+      projectId: entry.projectId,
+      needed: entry.needed,
+      missing: missingApprovalsOf(entry),
+      approvals: entry.approvers.map((id) => ({ id, name: actorName(state, caller, id, visibleIds) })),
+    }));
+  return {
+    approvers,
+    isComplete: missingCount === 0,
+    problem: missingCount > 0 ? describeMissingApprovals(missingCount, approvalProgress) : null,
+    fields: {
+      // Released clients compute the missing approvals as `approvalsNeeded - approvals.length`.
+      approvalsNeeded: missingCount > 0 ? approvers.length + missingCount : approvalsNeeded(state, requiredRoles),
+      projectApprovals,
+      ...(approvalProgress && { approvalProgress }),
+    },
   };
 }
 

@@ -51,20 +51,7 @@ export function patchContent({ content, patch, maxDepth, guards: guardOptions }:
   const steps = parsed as unknown as readonly PatchStep[];
   const { expected: storedGuards, isScheduled = false } = guardOptions ?? {};
   if (isTextGuard(storedGuards)) return applyTextEdit(content, steps, storedGuards, isScheduled);
-  const expected = storedGuards === undefined ? undefined : (JSON.parse(storedGuards) as readonly string[]);
-  const guards: string[] = [];
-  const repeatedRemovals: string[] = [];
-  // `applyPatch` calls this before each step, with the document as the earlier steps left it.
-  const recordAndCheckGuard = (document: JsonValue, step: PatchStep): void => {
-    const position = guards.length;
-    guards.push(guardOf(document, step, isScheduled));
-    // A scheduled removal (only a scheduled patch has the guard 'scalar') accepts that its field is already gone. The
-    // path still counts as written, so that no expiry restores the field.
-    const isScheduledRemoval = expected && step.op === 'remove' && guards[position] === 'scalar';
-    if (isScheduledRemoval && addIfMissing(document, step.path)) repeatedRemovals.push(step.path);
-    else if (expected && expected[position] !== guards[position])
-      throw new PatchMismatch(position, 'has changed since the change request was opened');
-  };
+  const { guards, repeatedRemovals, recordAndCheckGuard } = trackGuards(storedGuards, isScheduled);
   try {
     const { document, ...patched } = applyPatch(parseStored(content), steps, guardOptions && recordAndCheckGuard);
     const writtenPaths = [...patched.writtenPaths, ...repeatedRemovals];
@@ -81,6 +68,29 @@ export function patchContent({ content, patch, maxDepth, guards: guardOptions }:
     const pointer = `/patch/${mismatch.position}/path`;
     return { code: 'version-conflict', error: { pointer, message: `${path} ${mismatch.reason}` } };
   }
+}
+
+/**
+ * `applyPatch` calls `recordAndCheckGuard` before each step, with the document as the earlier steps left it. That fills
+ * the two lists. Without `storedGuards`, as when a change request is opened, it only records.
+ */
+function trackGuards(storedGuards: string | undefined, isScheduled: boolean) {
+  const expected = storedGuards === undefined ? undefined : (JSON.parse(storedGuards) as readonly string[]);
+  const guards: string[] = [];
+  const repeatedRemovals: string[] = [];
+  const recordAndCheckGuard = (document: JsonValue, step: PatchStep): void => {
+    const position = guards.length;
+    const guard = guardOf(document, step, isScheduled);
+    guards.push(guard);
+    if (!expected) return;
+    // A scheduled removal (only a scheduled patch has the guard 'scalar') accepts that its field is already gone. The
+    // path still counts as written, so that no expiry restores the field.
+    const isScheduledRemoval = step.op === 'remove' && guard === 'scalar';
+    if (isScheduledRemoval && addIfMissing(document, step.path)) repeatedRemovals.push(step.path);
+    else if (expected[position] !== guard)
+      throw new PatchMismatch(position, 'has changed since the change request was opened');
+  };
+  return { guards, repeatedRemovals, recordAndCheckGuard };
 }
 
 /** Adds the field as null, so that a `remove` step succeeds. Returns false if it exists, or its object does not. */

@@ -42,6 +42,13 @@ interface Revision {
 
 type WarningsByWrite = ReadonlyMap<CheckedWrite, readonly ExpiryWarningDto[]>;
 
+/** Runs a query about one config. Its project and key are added as the parameters $1 and $2. */
+type ConfigQuery = <Row>(sql: string, ...parameters: readonly unknown[]) => Promise<Row[]>;
+
+/** Returns whether the temporary change was published, and had not yet ended, when the revision was written. */
+const wasRunningAt = (revision: Revision, ending: EndingWrite): boolean =>
+  Number(ending.publishedIndex) <= Number(revision.index) && ending.version > revision.version;
+
 const describeChange = (id: string, title: string): string => `the temporary change ${id.slice(0, 8)} (${title})`;
 
 /** True for a rollback, an undo, and a creation, which restores the config if it was deleted. */
@@ -172,39 +179,51 @@ export class ExpiryWarnings implements OnModuleInit {
     endingWrites: readonly EndingWrite[],
   ): Promise<readonly ExpiryWarningDto[]> {
     const { before, after } = item;
-    const version = lastVersionOf(this.consensus.state, item) + 1;
-    const query = <Row>(sql: string, ...parameters: readonly unknown[]): Promise<Row[]> =>
-      transaction.query<Row[]>(sql, [item.projectId, item.key, ...parameters]);
+    const query: ConfigQuery = (sql, ...parameters) =>
+      transaction.query(sql, [item.projectId, item.key, ...parameters]);
     const contentAt = async (at: number): Promise<string | null> =>
       (await query<{ content: string | null }>(contentSql, at))[0]?.content ?? null;
-    // An undo returns to the version before the undone one. Any other write returns to a version with equal content.
-    const undoneVersion = item.planned?.undoneVersion;
-    const [target] = undoneVersion
-      ? await query<Revision>(revisionSql, undoneVersion - 1)
-      : await query<Revision>(sameContentSql, version - maxVersionsBack, after);
+    const [target] = await this.#queryTarget(query, item);
     if (!target) return [];
     const warnings = new Map<string, ExpiryWarningDto>();
-    for (const { requestId, title, index, isTakeover, publishedIndex, version: endVersion } of endingWrites) {
-      const wasRunningAtTarget = Number(publishedIndex) <= Number(target.index) && endVersion > target.version;
+    for (const ending of endingWrites) {
+      const { requestId, index, isTakeover, version: endVersion } = ending;
       const writeRestoresExpiry = item.planned?.restores?.some((restored) => restored.requestId === requestId);
-      if (!wasRunningAtTarget || writeRestoresExpiry || warnings.has(requestId)) continue;
+      if (!wasRunningAt(target, ending) || writeRestoresExpiry || warnings.has(requestId)) continue;
       const [takeover] = isTakeover ? await query<{ inverse: string | null }>(takeoverSql, requestId, index) : [];
       // The original values are in the takeover's inverse, or else in the content that the ending write left.
       const originals = takeover ?? { content: await contentAt(endVersion) };
       const temporary = await contentAt(endVersion - 1);
       const path = await contentJobs.findRevivedPath({ end: originals, temporary, before, after });
-      if (path === null) continue;
-      // If the takeover's record was erased, it is unknown which of the replaced values was the temporary one.
-      const isErased = isTakeover && !takeover;
-      const effect = isErased
-        ? `may bring back a value of ${item.key}`
-        : `brings back the value of ${formatConfigPath(item.key, path)}`;
-      const message = `This ${effect} from ${describeChange(requestId, title)}, without its expiry.`;
-      // Until the change expires, suggest undoing the takeover instead, which also restores the expiry.
-      const until = this.consensus.state.of(changeRequests).get(requestId)?.until;
-      const undoHint = takeover && until && Date.parse(until) > this.consensus.now ? { undoIndex: Number(index) } : {};
-      warnings.set(requestId, { requestId, kind: 'brings-back', message, ...undoHint });
+      if (path !== null) warnings.set(requestId, this.#describeRevival(item, path, ending, takeover !== undefined));
     }
     return [...warnings.values()];
+  }
+
+  /** An undo returns to the version before the undone one. Any other write returns to a version with equal content. */
+  #queryTarget(query: ConfigQuery, item: CheckedWrite): Promise<Revision[]> {
+    const undoneVersion = item.planned?.undoneVersion;
+    if (undoneVersion) return query<Revision>(revisionSql, undoneVersion - 1);
+    const newVersion = lastVersionOf(this.consensus.state, item) + 1;
+    return query<Revision>(sameContentSql, newVersion - maxVersionsBack, item.after);
+  }
+
+  #describeRevival(
+    { key }: ConfigName,
+    path: string,
+    { requestId, title, index, isTakeover }: EndingWrite,
+    hasTakeoverRecord: boolean,
+  ): ExpiryWarningDto {
+    // If the takeover's record was erased, it is unknown which of the replaced values was the temporary one.
+    const isErased = isTakeover && !hasTakeoverRecord;
+    const effect = isErased
+      ? `may bring back a value of ${key}`
+      : `brings back the value of ${formatConfigPath(key, path)}`;
+    const message = `This ${effect} from ${describeChange(requestId, title)}, without its expiry.`;
+    // Until the change expires, suggest undoing the takeover instead, which also restores the expiry.
+    const until = this.consensus.state.of(changeRequests).get(requestId)?.until;
+    const undoHint =
+      hasTakeoverRecord && until && Date.parse(until) > this.consensus.now ? { undoIndex: Number(index) } : {};
+    return { requestId, kind: 'brings-back', message, ...undoHint };
   }
 }
