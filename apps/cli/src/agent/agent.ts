@@ -46,6 +46,7 @@ import { ServiceTurns } from './turns/service-turns';
 import { reportsUnreadFiles, UnreadCandidates } from './unread-candidates';
 import { Wakeup } from './wakeup';
 import { WatchedProjects } from './watched-projects';
+import { hasAcceptedUpdates, isComplete, type WriteStart } from './write-attempt';
 
 const [minBackoffMs, maxBackoffMs] = [1_000, 60_000];
 /** How often the agent checks for deleted or edited files, finished rollouts and a restored connection. */
@@ -300,23 +301,31 @@ class Agent {
     for (let retryInMs = Infinity; ;) {
       await this.#wakeup.wait(retryInMs);
       if (this.#shutdown.signal.aborted) return;
-      const { problems, hasMissingConfig, hasKeptNewerFile } = await this.#mutex.runExclusive(() => this.#write());
-      // A validation puts the invalid files in place for a moment. A failed one is therefore retried only while some
-      // files are missing, and otherwise waits for the next change.
-      const lacksValidFiles = this.#hasFailedValidation && !this.#files.allFilesExist;
-      const needsRetry = problems.length > 0 || hasKeptNewerFile || lacksValidFiles;
+      const result = await this.#mutex.runExclusive(() => this.#write());
+      const needsRetry = this.#needsRetry(result);
       retryInMs = needsRetry ? backoff.next() : Infinity;
       // A stop signal may have arrived during the write.
       if (this.#shutdown.signal.aborted) return;
       this.#retries?.notify();
-      for (const problem of problems) this.#log.warn(`${problem} Retrying in ${formatSeconds(retryInMs)}.`);
-      if (problems.length > 0) continue;
-      if (retryInMs === Infinity) backoff.reset();
-      // After a rejected candidate, the next write has the values to start with.
-      const awaitsValidValues = this.#hasFailedValidation && this.#hasUpdates;
-      const canStart = !hasMissingConfig && !this.#awaitsConfig && !awaitsValidValues;
-      if (canStart && this.#service?.isStarted === false) this.#start(this.#service);
+      for (const problem of result.problems) this.#log.warn(`${problem} Retrying in ${formatSeconds(retryInMs)}.`);
+      if (!needsRetry) backoff.reset();
+      if (this.#canStartAfter(result) && this.#service?.isStarted === false) this.#start(this.#service);
     }
+  }
+
+  /** Whether to repeat a write even if no config changes. */
+  #needsRetry({ problems, hasKeptNewerFile }: WriteResult): boolean {
+    // A validation puts the invalid files in place for a moment. A failed one is therefore retried only while some
+    // files are missing, and otherwise waits for the next change.
+    const lacksValidFiles = this.#hasFailedValidation && !this.#files.allFilesExist;
+    return problems.length > 0 || hasKeptNewerFile || lacksValidFiles;
+  }
+
+  /** Whether a write has left the files ready for the service's first start. */
+  #canStartAfter({ problems, hasMissingConfig }: WriteResult): boolean {
+    // After a rejected candidate, the next write has the values to start with.
+    const awaitsValidValues = this.#hasFailedValidation && this.#hasUpdates;
+    return problems.length === 0 && !hasMissingConfig && !this.#awaitsConfig && !awaitsValidValues;
   }
 
   /** Retries a failed start. Waits for a running write, because the service must read only complete and valid files. */
@@ -343,7 +352,22 @@ class Agent {
     const remainingMs = this.#loadedAt + readingTimeMs - performance.now();
     if (this.#validate && remainingMs > 0) await wait(remainingMs);
 
-    // A change that arrives during the write sets `#hasUpdates` and `#unwrittenKeys` again, for the next write.
+    const start = this.#beginWrite();
+    const result = await this.#files.write(this.#projects, this.#validate);
+
+    const hasReplacedCandidate = start.wasMarked && result.hasChanged;
+    this.#mayRunStaleCandidate ||= hasReplacedCandidate;
+    if (!isComplete(result)) for (const key of start.changedKeys) this.#unwrittenKeys.add(key);
+    this.#reportWriteFailures(result, start.rejections);
+    const haveServedValuesChanged = this.#served.holdBack(this.#files.lastValidConfigs);
+    if (haveServedValuesChanged) this.#consulPort?.notifyChange();
+    this.#scheduleReloadIfNeeded(start, result);
+    this.#announceWrite(start, result, hasReplacedCandidate);
+    return result;
+  }
+
+  /** A change that arrives during the write sets `#hasUpdates` and `#unwrittenKeys` again, for the next write. */
+  #beginWrite(): WriteStart {
     const { positions } = this.#projects;
     const startedAt = performance.now();
     const wasUpdated = this.#hasUpdates;
@@ -352,20 +376,11 @@ class Agent {
     this.#unwrittenKeys = new Set();
     const wasMarked = this.#files.hasMarkedFile;
     const { rejections } = this.#projects;
-    const result = await this.#files.write(this.#projects, this.#validate);
+    return { positions, startedAt, wasUpdated, changedKeys, wasMarked, rejections };
+  }
 
-    const hasReplacedCandidate = wasMarked && result.hasChanged;
-    this.#mayRunStaleCandidate ||= hasReplacedCandidate;
-    const { problems } = result;
-    const rejectedKeys = [...(result.rejectedKeys ?? []), ...rejections.keys()];
-    const isComplete = problems.length === 0 && !result.hasKeptNewerFile;
-    if (!isComplete) for (const key of changedKeys) this.#unwrittenKeys.add(key);
-    this.#reportWriteFailures(result, rejections);
-    const haveServedValuesChanged = this.#served.holdBack(this.#files.lastValidConfigs);
-    if (haveServedValuesChanged) this.#consulPort?.notifyChange();
-    const hasAcceptedUpdates = wasUpdated && !rejectedKeys.some((key) => changedKeys.has(key));
-    this.#scheduleReloadIfNeeded(result, changedKeys, hasAcceptedUpdates);
-
+  /** Notifies the parts that track the service's values. Any reload must have been scheduled by now. */
+  #announceWrite({ positions, startedAt }: WriteStart, result: WriteResult, hasReplacedCandidate: boolean): void {
     this.#unreadCandidates?.onWritten();
     const needsReload = !this.#reloads.isDone();
     this.#loads.onWritten({
@@ -377,9 +392,8 @@ class Agent {
       hasRejectedChange: this.#reports.hasRejection,
     });
     this.#turns?.onWritten({ index: positions[0] ?? 0, needsReload });
-    if (isComplete && !this.#reports.hasRejection && !this.#awaitsConfig)
+    if (isComplete(result) && !this.#reports.hasRejection && !this.#awaitsConfig)
       this.#reports.addWrite({ positions, startedAt, reload: this.#reloads.latestSequence });
-    return result;
   }
 
   #reportWriteFailures(result: WriteResult, rejections: ReadonlyMap<string, string>): void {
@@ -401,18 +415,19 @@ class Agent {
     if (problem !== undefined && !this.#isStopping) this.#projects.rejectCandidates(problem, [...this.#unwrittenKeys]);
   }
 
-  /** `hasAcceptedUpdates` is true if configs have changed and none was rejected, even if no file has changed. */
-  #scheduleReloadIfNeeded(result: WriteResult, changedKeys: ReadonlySet<string>, hasAcceptedUpdates: boolean): void {
+  #scheduleReloadIfNeeded(start: WriteStart, result: WriteResult): void {
+    const hasChangedFiles = result.hasChanged;
+    const hasNewValues = hasAcceptedUpdates(start, result);
     const candidates = this.#projects.candidatesInUse;
     // A possible fix restarts the health timeout. A change to another config must not do that for a failing candidate.
-    const mayBeFix = candidates.length === 0 || candidates.some((key) => changedKeys.has(key));
-    if ((result.hasChanged || hasAcceptedUpdates) && mayBeFix) this.#health?.expectChange();
+    const mayBeFix = candidates.length === 0 || candidates.some((key) => start.changedKeys.has(key));
+    if ((hasChangedFiles || hasNewValues) && mayBeFix) this.#health?.expectChange();
     // The service may have read any field from the agent's ports when it started.
     const hasPorts = this.settings.port ?? this.settings.consul;
-    if (result.hasChanged || (hasAcceptedUpdates && hasPorts)) this.#service?.markOutdated();
+    if (hasChangedFiles || (hasNewValues && hasPorts)) this.#service?.markOutdated();
     const reloadsWithoutFileChange =
       this.#reloadsAfterEveryChange || (this.settings.restart && this.#service?.isOutdated());
-    if (result.hasChanged || (hasAcceptedUpdates && reloadsWithoutFileChange)) this.#reloads.schedule();
+    if (hasChangedFiles || (hasNewValues && reloadsWithoutFileChange)) this.#reloads.schedule();
   }
 
   #onReloaded(sequence: number): void {

@@ -11,6 +11,7 @@
 import type { AgentLog } from './agent-log';
 import { type AgentConfig, type AgentValues, findFinishedAfter } from './agent-values';
 import { EditCheck } from './outputs/edit-check';
+import type { Marker } from './outputs/marker';
 import { type Output, RenderError, type WriteOutcome } from './outputs/output';
 import { WrittenFile } from './outputs/written-file';
 import { WrittenFolder } from './outputs/written-folder';
@@ -113,20 +114,7 @@ export class FileSync {
 
   /** Writes all files. If they change and then fail validation, restores those of the rejected changes. */
   async write(values: AgentValues, validate?: Validation): Promise<WriteResult> {
-    // A file stays when its config is deleted. If the file holds a candidate at that time, it must return to the last
-    // published value, so `get` remembers that value and returns it for the deleted config.
-    const get = (key: string): AgentConfig | undefined => {
-      const config = values.get(key);
-      if (config?.publishedText !== undefined)
-        this.#publishedBeneathCandidates.set(key, {
-          text: config.publishedText,
-          version: config.version,
-          hasSecrets: config.hasSecrets,
-        });
-      else if (config && this.#publishedBeneathCandidates.has(key)) this.#publishedBeneathCandidates.set(key, config);
-      const published = this.#publishedBeneathCandidates.get(key);
-      return config ?? (published && (findFinishedAfter(values, key, published) ?? published));
-    };
+    const get = (key: string) => this.#getOrLastPublished(values, key);
     const finishedCandidate = (key: string) => values.finishedCandidate?.(key);
     // The agent's own write must not count as an edit.
     this.#edits.watch([]);
@@ -137,6 +125,23 @@ export class FileSync {
     this.#edits.watch(this.#outputs.flatMap(({ paths }) => paths));
     if (!this.hasMarkedFile) this.#publishedBeneathCandidates.clear();
     return result;
+  }
+
+  /**
+   * A file stays when its config is deleted. If the file holds a candidate at that time, it must return to the last
+   * published value, so this method remembers that value and returns it for the deleted config.
+   */
+  #getOrLastPublished(values: AgentValues, key: string): AgentConfig | undefined {
+    const config = values.get(key);
+    if (!config) {
+      const published = this.#publishedBeneathCandidates.get(key);
+      return published && (findFinishedAfter(values, key, published) ?? published);
+    }
+    const { publishedText, version, hasSecrets } = config;
+    if (publishedText !== undefined)
+      this.#publishedBeneathCandidates.set(key, { text: publishedText, version, hasSecrets });
+    else if (this.#publishedBeneathCandidates.has(key)) this.#publishedBeneathCandidates.set(key, config);
+    return config;
   }
 
   async #writeValid(values: AgentValues, validate?: Validation): Promise<WriteResult> {
@@ -195,13 +200,38 @@ export class FileSync {
     const unsetMarkers = restorable
       .flatMap((output) => [output.reloadMarker, output.candidateMarker])
       .filter(({ isSet }) => !isSet);
+    const { result, written } = await this.#writeOutputs(values, validate !== undefined);
+    try {
+      if (result.hasChanged || this.#hasUncheckedFiles) await validate?.();
+    } catch (error) {
+      const undoProblems = await this.#undo(restorable);
+      // Files that could not be restored would otherwise look unchanged to the next write, and pass unchecked.
+      if (undoProblems.length > 0) this.#hasUncheckedFiles = true;
+      else this.#endUndoneTrial(unsetMarkers);
+      return {
+        ...result,
+        hasChanged: false,
+        problems: [...result.problems, ...undoProblems],
+        hasMissingConfig: result.hasMissingConfig || !this.allFilesExist,
+        validationError: (error as Error).message,
+      };
+    }
+    this.#acceptWrite(written);
+    return result;
+  }
+
+  /** Writes each output, even if another has failed. `written` has those that succeeded. */
+  async #writeOutputs(
+    values: AgentValues,
+    isOnTrial: boolean,
+  ): Promise<{ readonly result: WriteResult; readonly written: readonly Output[] }> {
     const problems: string[] = [];
     const unrenderableKeys: string[] = [];
-    const outcomes = new Set<string>();
+    const outcomes = new Set<WriteOutcome>();
     const written: Output[] = [];
     for (const output of this.#outputs)
       try {
-        outcomes.add(await this.#writeOutput(output, values, validate !== undefined));
+        outcomes.add(await this.#writeOutput(output, values, isOnTrial));
         written.push(output);
       } catch (error) {
         problems.push((error as Error).message);
@@ -214,24 +244,17 @@ export class FileSync {
       hasMissingConfig: outcomes.has('missing'),
       hasKeptNewerFile: outcomes.has('kept'),
     };
-    try {
-      if (result.hasChanged || this.#hasUncheckedFiles) await validate?.();
-    } catch (error) {
-      const undoProblems = await this.#undo(restorable);
-      // Files that could not be restored would otherwise look unchanged to the next write, and pass unchecked.
-      if (undoProblems.length > 0) this.#hasUncheckedFiles = true;
-      else {
-        for (const marker of unsetMarkers) marker.clear();
-        for (const output of this.#outputs) output.endTrial();
-      }
-      return {
-        ...result,
-        hasChanged: false,
-        problems: [...problems, ...undoProblems],
-        hasMissingConfig: result.hasMissingConfig || !this.allFilesExist,
-        validationError: (error as Error).message,
-      };
-    }
+    return { result, written };
+  }
+
+  /** Returns the markers to their state before the write, and removes the backups. */
+  #endUndoneTrial(previouslyUnsetMarkers: readonly Marker[]): void {
+    for (const marker of previouslyUnsetMarkers) marker.clear();
+    for (const output of this.#outputs) output.endTrial();
+  }
+
+  /** Records that the files have passed validation, or needed none. */
+  #acceptWrite(written: readonly Output[]): void {
     this.#hasUncheckedFiles = false;
     this.#hasDeferredChange = false;
     for (const output of this.#outputs) output.endTrial();
@@ -239,7 +262,6 @@ export class FileSync {
       // A candidate that this agent wrote and validated replaces the inherited one.
       if (output.holdsCandidate) this.#inheritedOutputs.delete(output);
       else if (!this.#inheritedOutputs.has(output)) output.candidateMarker.clear();
-    return result;
   }
 
   async #writeOutput(output: Output, values: AgentValues, isOnTrial: boolean): Promise<WriteOutcome> {
@@ -252,7 +274,12 @@ export class FileSync {
     const outcome = await output.write({ get, keys: () => values.keys(), status: values.status }, isOnTrial);
     const lacksOnlyOptionalConfigs = [...missingKeys].every((key) => this.#optionalKeys.includes(key));
     if (outcome === 'missing' && lacksOnlyOptionalConfigs) return 'same';
-    if (!this.#inheritedOutputs.has(output)) return outcome;
+    if (this.#inheritedOutputs.has(output)) this.#recordInheritedWrite(output, outcome, missingKeys);
+    return outcome;
+  }
+
+  /** An output stops being inherited once it has published values. Without its config, the old content stays in it. */
+  #recordInheritedWrite(output: Output, outcome: WriteOutcome, missingKeys: ReadonlySet<string>): void {
     this.#hasDeferredChange ||= outcome === 'changed';
     if (missingKeys.size > 0 && output.exists)
       for (const key of missingKeys)
@@ -260,7 +287,6 @@ export class FileSync {
           `The file of ${key} may hold the candidate of a halted rollout, and the config no longer exists. Create the config again, or correct the file.`,
         ]);
     else if (!output.holdsCandidate) this.#inheritedOutputs.delete(output);
-    return outcome;
   }
 
   /** Resolves with one error message for each output that could not be restored. */

@@ -267,10 +267,14 @@ export class Service implements ReloadAction {
         `${this.#name} left a daemon running (${daemons.join(', ')}), which the agent cannot supervise. Run the service in the foreground.`,
       );
     await instance.tree.release();
-    // Exiting on a requested SIGTERM is a clean stop, but service managers count exit code 143 as a failure.
+    this.#resolveEnded(this.#toAgentExitCode(instance, code));
+  }
+
+  /** Exiting on a requested SIGTERM is a clean stop, but service managers count exit code 143 as a failure. */
+  #toAgentExitCode({ wasKilled }: Instance, code: number): number {
     const isRequestedStop = this.#stopSignal === 'SIGTERM' && code === toShellExitCode(null, 'SIGTERM');
-    if (isRequestedStop) this.#resolveEnded(instance.wasKilled ? toShellExitCode(null, 'SIGKILL') : 0);
-    else this.#resolveEnded(code);
+    if (!isRequestedStop) return code;
+    return wasKilled ? toShellExitCode(null, 'SIGKILL') : 0;
   }
 
   #stop(instance: Instance, sparesDaemons = false): Promise<readonly number[]> {

@@ -15,19 +15,8 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
   const projects = new WatchedProjects(settings, log, () => undefined);
   const needsReload = settings.signals.length + settings.reloadCommands.length > 0;
   const files = new FileSync(settings, needsReload, log);
-  if (!(await projects.connect(AbortSignal.timeout(settings.waitMs)))) {
-    const timeoutMessage = `No node returned the configs within ${formatSeconds(settings.waitMs)}`;
-    if (files.hasMarkedFile) {
-      log.warn(`${timeoutMessage}, and the existing files may hold a candidate or a change that was not validated.`);
-      return exitCodes.failed;
-    }
-    log.warn(
-      files.allFilesExist
-        ? `${timeoutMessage}. Keeping the existing files.`
-        : `${timeoutMessage}, and there are no existing files.`,
-    );
-    return files.allFilesExist ? 0 : exitCodes.failed;
-  }
+  const isConnected = await projects.connect(AbortSignal.timeout(settings.waitMs));
+  if (!isConnected) return fallBackToExistingFiles(settings, files, log);
   const { unmatchedKeys } = projects;
   // A directory without a list of files mirrors the watched configs, so a misspelled key would empty it.
   if (settings.folder && !settings.folder.files && unmatchedKeys.length > 0) {
@@ -41,13 +30,7 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
   );
   for (const problem of problems) log.warn(problem);
   if (validationError !== undefined) log.warn(validationError);
-  const requestedKeys = [...settings.files, ...(settings.folder?.files ?? [])].map(({ key }) => key);
-  if (!settings.folder?.files) requestedKeys.push(...(settings.folder?.keys ?? []));
-  // The cache may be older than a config, so only a node can show that a key is wrong.
-  const isLive = projects.status.source === 'live';
-  const isOptional = (key: string): boolean =>
-    settings.projects.some(({ optionalKeys }) => optionalKeys?.includes(key));
-  const missingKeys = [...new Set(requestedKeys)].filter((key) => isLive && !projects.get(key) && !isOptional(key));
+  const missingKeys = findMissingKeys(settings, projects);
   if (missingKeys.length > 0)
     log.warn(`Config not found or not permitted: ${missingKeys.join(', ')}. Check --write and --keys.`);
   await projects.close();
@@ -58,6 +41,33 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
   await files.waitForCleanup();
   const hasFailedWrite = problems.length + missingKeys.length > 0 || hasMissingConfig || validationError !== undefined;
   return hasFailedWrite || outcome === 'failed' ? exitCodes.failed : 0;
+}
+
+/** Decides without a node whether the files of an earlier run will do, and returns the exit code. */
+function fallBackToExistingFiles({ waitMs }: AgentSettings, files: FileSync, log: AgentLog): number {
+  const timeoutMessage = `No node returned the configs within ${formatSeconds(waitMs)}`;
+  if (files.hasMarkedFile) {
+    log.warn(`${timeoutMessage}, and the existing files may hold a candidate or a change that was not validated.`);
+    return exitCodes.failed;
+  }
+  if (!files.allFilesExist) {
+    log.warn(`${timeoutMessage}, and there are no existing files.`);
+    return exitCodes.failed;
+  }
+  log.warn(`${timeoutMessage}. Keeping the existing files.`);
+  return 0;
+}
+
+/** Returns the required configs of the files that do not exist or are not permitted. */
+function findMissingKeys(settings: AgentSettings, projects: WatchedProjects): readonly string[] {
+  // The cache may be older than a config, so only a node can show that a key is wrong.
+  if (projects.status.source !== 'live') return [];
+  const { files, folder } = settings;
+  const folderKeys = folder?.files?.map(({ key }) => key) ?? folder?.keys ?? [];
+  const requestedKeys = new Set([...files.map(({ key }) => key), ...folderKeys]);
+  const isOptional = (key: string): boolean =>
+    settings.projects.some(({ optionalKeys }) => optionalKeys?.includes(key));
+  return [...requestedKeys].filter((key) => !projects.get(key) && !isOptional(key));
 }
 
 /** Runs each action once. A signal whose process is not running stays `pending`: the service may not have started yet. */

@@ -58,23 +58,44 @@ export function insertChildren(
   const indent = first ? parentIndent : parentIndent + (/^[ \t]+(?=\S)/m.exec(text)?.[0] ?? '  ');
   // In a single-line list, the new child takes the indentation of that line.
   const rendered = write((first ?? parent).offset).map((child) => child.replaceAll(`\n${parentIndent}`, `\n${indent}`));
-  const comma = previous ? findCommaAfter(text, endOf(previous)) : -1;
-  if (!previous) {
-    const insertOffset = skipTrailingComment(text, parent.offset + 1);
-    const rest = text.slice(insertOffset);
-    const gap = next ? `,${isMultiline ? '' : ' '}` : /^[ \t]*\n/.test(rest) ? '' : `\n${parentIndent}`;
-    return (
-      text.slice(0, insertOffset) +
-      (isMultiline ? `\n${indent}` : '') +
-      rendered.join(isMultiline ? `,\n${indent}` : ', ') +
-      gap +
-      (next ? rest : rest.replace(/^[ \t]+(?=[}\]])/, ''))
-    );
-  }
-  const insertOffset = skipTrailingComment(text, comma < 0 ? endOf(previous) : comma + 1);
-  const comment = text.slice(comma < 0 ? endOf(previous) : comma + 1, insertOffset);
+  const insertion = { rendered, hasNext: next !== undefined, isMultiline, indent, parentIndent };
+  return previous ? insertAfter(text, previous, insertion) : insertFirst(text, parent, insertion);
+}
+
+interface Insertion {
+  /** The text of each new child. */
+  readonly rendered: readonly string[];
+  /** Whether an existing child follows the new ones. */
+  readonly hasNext: boolean;
+  /** Whether each child gets its own line, as it does in an empty parent. */
+  readonly isMultiline: boolean;
+  readonly indent: string;
+  /** In an empty parent, the indentation of its closing bracket. */
+  readonly parentIndent: string;
+}
+
+/** Inserts after the opening bracket, and after any comment on its line. */
+function insertFirst(text: string, parent: Node, insertion: Insertion): string {
+  const { rendered, hasNext, isMultiline, indent, parentIndent } = insertion;
+  const insertOffset = skipTrailingComment(text, parent.offset + 1);
+  const children = isMultiline ? `\n${indent}${rendered.join(`,\n${indent}`)}` : rendered.join(', ');
+  const start = text.slice(0, insertOffset) + children;
+  const rest = text.slice(insertOffset);
+  if (hasNext) return start + (isMultiline ? ',' : ', ') + rest;
+  // The parent was empty, so its closing bracket may have to move to a new line.
+  const lineBreak = /^[ \t]*\n/.test(rest) ? '' : `\n${parentIndent}`;
+  return start + lineBreak + rest.replace(/^[ \t]+(?=[}\]])/, '');
+}
+
+/** Inserts after a child, its comma and any comment on its line. A missing comma is added before the comment. */
+function insertAfter(text: string, previous: Node, { rendered, hasNext, isMultiline, indent }: Insertion): string {
+  const comma = findCommaAfter(text, endOf(previous));
+  const hasComma = comma >= 0;
+  const commentOffset = hasComma ? comma + 1 : endOf(previous);
+  const insertOffset = skipTrailingComment(text, commentOffset);
+  const comment = text.slice(commentOffset, insertOffset);
   // Anything after `//` on the same line would become part of the comment.
   const separator = isMultiline || comment.trimStart().startsWith('//') ? `\n${indent}` : ' ';
-  const textBefore = comma < 0 ? `${text.slice(0, endOf(previous))},${comment}` : text.slice(0, insertOffset);
-  return textBefore + separator + rendered.join(`,${separator}`) + (next ? ',' : '') + text.slice(insertOffset);
+  const textBefore = text.slice(0, commentOffset) + (hasComma ? '' : ',') + comment;
+  return textBefore + separator + rendered.join(`,${separator}`) + (hasNext ? ',' : '') + text.slice(insertOffset);
 }

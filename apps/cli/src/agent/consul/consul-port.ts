@@ -6,6 +6,7 @@ import {
   InvalidConsulRequest,
   type KeyRange,
   kvPath,
+  type KvQuery,
   mappingsIn,
   ownershipOf,
   parseBlocking,
@@ -126,14 +127,21 @@ class ConsulRoutes {
         upstream.list(request, query, target.parameters, signal, minIndex);
       return this.#reads.readMerged(query, blocking, list, closeSignalOf(response));
     }
-    if (blocking.minIndex === 0) return this.#reads.read(query, request.url);
-    // For a single key, Consul's clients may wait for the key's ModifyIndex instead of the index of the last response.
-    // The agent's index is usually higher, so such a query would never block. If the key still has that ModifyIndex,
-    // the query waits for the agent's next index instead.
+    const isBlockingQuery = blocking.minIndex !== 0;
+    if (!isBlockingQuery) return this.#reads.read(query, request.url);
+    await this.#hold(this.#withAgentIndex(query, blocking), response);
+    return this.#reads.read(query);
+  }
+
+  /**
+   * For a single key, Consul's clients may wait for the key's ModifyIndex instead of the index of the last response.
+   * The agent's index is usually higher, so such a query would never block. If the key still has that ModifyIndex,
+   * the query waits for the agent's next index instead.
+   */
+  #withAgentIndex(query: KvQuery, blocking: Blocking): Blocking {
     const isBehind = !query.isPrefix && blocking.minIndex < this.index.value;
     const isUnchanged = isBehind && this.keys.read(query).entries[0]?.modifyIndex === blocking.minIndex;
-    await this.#hold(isUnchanged ? { ...blocking, minIndex: this.index.value } : blocking, response);
-    return this.#reads.read(query);
+    return isUnchanged ? { ...blocking, minIndex: this.index.value } : blocking;
   }
 
   /** Without an upstream, answers the two requests of Spring's health check in Consul's place. */

@@ -122,6 +122,10 @@ export class CountedRequests implements SignalSource {
       const wasCountedAsSilence = signal === 'stalls' && previous?.isSilent;
       if (current[signal] && !wasCountedAsSilence) this.#addSeconds(signal, minus(current[signal], earlier[signal]));
     }
+    this.#addLatency(earlier, current);
+  }
+
+  #addLatency(earlier: ProcessTotals, current: ProcessTotals): void {
     if (!current.latency) return;
     const { all = 0, totalMs = 0 } = this.#totals.latency ?? {};
     this.#totals.latency = {

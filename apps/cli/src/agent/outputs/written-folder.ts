@@ -48,6 +48,29 @@ const maxLoggedChanges = 10;
 /** File contents by file name. */
 type FileContents = ReadonlyMap<string, string>;
 
+interface RenderedFile {
+  readonly key: string;
+  readonly name: string;
+  /** Undefined if the config does not exist. */
+  readonly text: string | undefined;
+}
+
+/** The difference between the directory and the files that it should have. */
+interface Update {
+  /** The current generation and its contents. Both are undefined if the directory has none yet. */
+  readonly currentGeneration: string | undefined;
+  readonly existing: FileContents | undefined;
+  readonly texts: FileContents;
+  /** The key and version of each file's config, by file name. */
+  readonly versions: ReadonlyMap<string, string>;
+  /** The agent's existing symlinks. */
+  readonly links: ReadonlySet<string>;
+  /** The files to add, rewrite or remove. */
+  readonly changedNames: readonly string[];
+  /** Also true for a first generation without any files. */
+  readonly hasChanges: boolean;
+}
+
 /**
  * A directory whose files change atomically, like a Kubernetes ConfigMap volume. Each file is a symlink to
  * `..data/NAME`, and `..data` is a symlink to the current generation's directory. The previous generation is removed
@@ -111,53 +134,85 @@ export class WrittenFolder implements Output {
   async write(values: AgentValues, isOnTrial = false): Promise<WriteOutcome> {
     this.#replaced = undefined;
     this.#expectedFiles = [];
-    const files =
-      this.folder.files ??
-      values.keys().map((key): FileSettings => ({ key, path: `${key}.json`, format: 'json', isUnlisted: true }));
+    // All values are read in the same tick, so they form a consistent snapshot.
+    const files = this.folder.files ?? values.keys().map(toUnlistedFile);
     const versions = new Map(files.map(({ key, path }) => [path, formatVersion(key, values)]));
     this.holdsCandidate = files.some(({ key }) => values.get(key)?.isCandidate);
-    // All values are read in the same tick, so they form a consistent snapshot.
-    const rendered = files.map((file) => [file.path, renderFile(file, values, this.log)] as const);
+    const rendered = files.map((file) => ({
+      key: file.key,
+      name: file.path,
+      text: renderFile(file, values, this.log),
+    }));
+
     makeFolder(this.#path);
     const [currentGeneration, existing] = await this.#readCurrent();
-    const [texts, isComplete] = this.#desiredContents(files, rendered, existing, values);
+    const [texts, isComplete] = this.#desiredContents(rendered, existing, values);
     this.#keepUnwatchedFiles(texts, existing, values);
     if (!isComplete && texts.size === 0) return 'missing';
+
     const links = await this.#findOwnLinks(texts);
-    const names = new Set([...texts.keys(), ...(existing?.keys() ?? [])]);
-    const isUnlinked = (name: string): boolean => this.#linkedNames.has(name) && !links.has(name);
-    const changedNames = [...names].filter((name) => texts.get(name) !== existing?.get(name) || isUnlinked(name));
-    const isSame = existing !== undefined && changedNames.length === 0;
-    const isFromEarlierRun = currentGeneration !== undefined && this.#ownGenerations.size === 0;
-    if (!isSame && isFromEarlierRun && !this.candidateMarker.isSet) {
-      const { mtimeMs } = await lstat(join(this.#path, dataLink));
-      if (mayBeNewer(mtimeMs, values)) return 'kept';
-    }
+    const changedNames = this.#findChangedNames(texts, existing, links);
+    const hasChanges = existing === undefined || changedNames.length > 0;
+    const update: Update = { currentGeneration, existing, texts, versions, links, changedNames, hasChanges };
+    if (hasChanges && (await this.#mayHoldNewerFiles(update, values))) return 'kept';
 
     const previousMode = await this.#findDifferentMode(existing);
-    if (this.requestedMode === undefined)
-      for (const { key, path } of files.filter((file) => changedNames.includes(file.path)))
-        requirePrivateSecrets(key, join(this.#path, path), this.#mode, values);
-    if (isOnTrial && !isSame && currentGeneration !== undefined && !this.candidateMarker.isSet)
-      await this.#backUp(currentGeneration);
-    if (this.holdsCandidate || (isOnTrial && !isSame)) await this.candidateMarker.set();
-
-    const needsNewGeneration = !isSame || previousMode !== undefined;
-    if (needsNewGeneration) {
-      if (this.needsReload && !isSame) await this.reloadMarker.set();
-      const newGeneration = await this.#switchTo(texts, new Set(changedNames), currentGeneration);
-      if (isOnTrial) this.#replaced = { texts: existing, generation: newGeneration };
-      if (currentGeneration !== undefined && currentGeneration !== this.#backupGeneration)
-        this.#removeSoon(currentGeneration);
-      if (previousMode !== undefined) logModeChange(this.log, `the files in ${this.#path}`, previousMode, this.#mode);
-      if (!isSame)
-        this.log.info(`Wrote ${this.#path}: ${describeChanges(changedNames, texts, versions)}.`, { path: this.#path });
-      await this.#updateLinks(links, texts);
-      await this.#removeOldGenerations(newGeneration, currentGeneration, this.#backupGeneration);
-    } else await this.#updateLinks(links, texts);
+    this.#requirePrivateSecrets(files, update, values);
+    await this.#backUpAndMark(update, isOnTrial);
+    if (hasChanges || previousMode !== undefined) await this.#replaceGeneration(update, previousMode, isOnTrial);
+    else await this.#updateLinks(links, texts);
     this.#expectedFiles = [...texts.keys()];
-    if (!isSame) return 'changed';
+    if (hasChanges) return 'changed';
     return isComplete ? 'same' : 'missing';
+  }
+
+  /** A file also counts as changed if its symlink was removed or replaced. */
+  #findChangedNames(
+    texts: FileContents,
+    existing: FileContents | undefined,
+    links: ReadonlySet<string>,
+  ): readonly string[] {
+    const names = new Set([...texts.keys(), ...(existing?.keys() ?? [])]);
+    const isUnlinked = (name: string): boolean => this.#linkedNames.has(name) && !links.has(name);
+    return [...names].filter((name) => texts.get(name) !== existing?.get(name) || isUnlinked(name));
+  }
+
+  /** Whether an earlier run left valid files that may be newer than the values, which can come from an old cache. */
+  async #mayHoldNewerFiles({ currentGeneration }: Update, values: AgentValues): Promise<boolean> {
+    const isFromEarlierRun = currentGeneration !== undefined && this.#ownGenerations.size === 0;
+    if (!isFromEarlierRun || this.candidateMarker.isSet) return false;
+    const { mtimeMs } = await lstat(join(this.#path, dataLink));
+    return mayBeNewer(mtimeMs, values);
+  }
+
+  /** With `--mode`, the user has decided who may read the secrets. */
+  #requirePrivateSecrets(files: readonly FileSettings[], { changedNames }: Update, values: AgentValues): void {
+    if (this.requestedMode !== undefined) return;
+    for (const { key, path } of files.filter((file) => changedNames.includes(file.path)))
+      requirePrivateSecrets(key, join(this.#path, path), this.#mode, values);
+  }
+
+  /** Leaves what the next agent needs if this one is killed during a validation or a rollout. See `recover`. */
+  async #backUpAndMark({ currentGeneration, hasChanges }: Update, isOnTrial: boolean): Promise<void> {
+    const beginsTrial = isOnTrial && hasChanges;
+    // Content that is marked never becomes a backup, so the marker is set afterwards.
+    if (beginsTrial && currentGeneration !== undefined && !this.candidateMarker.isSet)
+      await this.#backUp(currentGeneration);
+    if (this.holdsCandidate || beginsTrial) await this.candidateMarker.set();
+  }
+
+  /** `previousMode` is set if the mode of the files changes, which needs a new generation but no reload. */
+  async #replaceGeneration(update: Update, previousMode: number | undefined, isOnTrial: boolean): Promise<void> {
+    const { currentGeneration, existing, texts, links, changedNames, hasChanges } = update;
+    if (this.needsReload && hasChanges) await this.reloadMarker.set();
+    const newGeneration = await this.#switchTo(texts, new Set(changedNames), currentGeneration);
+    if (isOnTrial) this.#replaced = { texts: existing, generation: newGeneration };
+    if (currentGeneration !== undefined && currentGeneration !== this.#backupGeneration)
+      this.#removeSoon(currentGeneration);
+    if (previousMode !== undefined) logModeChange(this.log, `the files in ${this.#path}`, previousMode, this.#mode);
+    if (hasChanges) this.log.info(`Wrote ${this.#path}: ${describeChanges(update)}.`, { path: this.#path });
+    await this.#updateLinks(links, texts);
+    await this.#removeOldGenerations(newGeneration, currentGeneration, this.#backupGeneration);
   }
 
   async undo(): Promise<void> {
@@ -230,15 +285,13 @@ export class WrittenFolder implements Output {
 
   /** Computes the contents to write. An explicitly listed file keeps its content when its config is deleted. */
   #desiredContents(
-    files: readonly FileSettings[],
-    rendered: readonly (readonly [name: string, text: string | undefined])[],
+    rendered: readonly RenderedFile[],
     existing: FileContents | undefined,
     { status }: AgentValues,
   ): readonly [texts: Map<string, string>, isComplete: boolean] {
     const texts = new Map<string, string>();
     let isComplete = true;
-    for (const [n, [name, text]] of rendered.entries()) {
-      const key = files[n]?.key ?? '';
+    for (const { key, name, text } of rendered) {
       const content = text ?? existing?.get(name);
       if (content !== undefined) texts.set(name, content);
       else isComplete = false;
@@ -350,8 +403,8 @@ export class WrittenFolder implements Output {
       if (!this.#belongsToApp(name) || generationsToKeep.includes(name)) continue;
       const generationPath = join(this.#path, name);
       const stats = await lstat(generationPath).catch(() => undefined);
-      if (!this.#ownGenerations.has(name) && (stats?.mtimeMs ?? Infinity) > Date.now() - abandonedAfterMs) continue;
-      await this.#remove(name);
+      const isAbandoned = stats !== undefined && stats.mtimeMs <= Date.now() - abandonedAfterMs;
+      if (this.#ownGenerations.has(name) || isAbandoned) await this.#remove(name);
     }
   }
 
@@ -361,12 +414,9 @@ export class WrittenFolder implements Output {
   }
 }
 
-/** `versions` has the key and version of each file's config, by file name. */
-function describeChanges(
-  changedNames: readonly string[],
-  texts: FileContents,
-  versions: ReadonlyMap<string, string>,
-): string {
+const toUnlistedFile = (key: string): FileSettings => ({ key, path: `${key}.json`, format: 'json', isUnlisted: true });
+
+function describeChanges({ changedNames, texts, versions }: Update): string {
   const summary = changedNames
     .slice(0, maxLoggedChanges)
     .map((name) => (texts.has(name) ? versions.get(name) : `${name} removed`));

@@ -75,6 +75,24 @@ const isInvalid = ({ errors }: ApiSchemas['DryRunItemDto']): boolean => errors.s
 
 type ProposalContext = Pick<Context, 'api' | 'out' | 'risks' | 'targetFlags'>;
 
+/** One call of `applyProposal`, and its progress. */
+interface Run {
+  readonly options: ChangeOptions;
+  readonly plan: ProposalOptions;
+  /** Opening a change request prints its changes, so the preview is not printed too. */
+  readonly opensRequest: boolean;
+  /** The rounds so far, each with its batches merged. */
+  readonly rounds: Proposal[];
+  /** The number of configs that were changed, and of those that went into change requests. */
+  readonly counts: { changed: number; requested: number };
+}
+
+interface Obstacles {
+  /** Set if required stages block the change. */
+  readonly stagesHint: string | undefined;
+  readonly findings: readonly Finding[];
+}
+
 /** Previews the changes, then applies the valid ones batch by batch, or opens a change request for each batch. */
 export async function applyProposal(
   context: ProposalContext,
@@ -82,80 +100,128 @@ export async function applyProposal(
   plan: ProposalOptions,
 ): Promise<void> {
   const { out, risks } = context;
-  const { proposal, proposeRest, needsConfirmation, previewsByDefault, emptyMessage } = plan;
-  const validCount = validItemsOf(proposal).length;
-  const isConfirmed = !needsConfirmation || options.yes || opensChangeRequest(options);
+  const { proposal } = plan;
+  const isConfirmed = !plan.needsConfirmation || options.yes || opensChangeRequest(options);
   if (proposal.items.length === 0) {
     await (isConfirmed ? risks.review(plan.findings ?? []) : risks.report(plan.findings ?? []));
     out.object(proposal, '');
-    return out.message(emptyMessage);
+    return out.message(plan.emptyMessage);
   }
-  const batchCount = plan.batches?.filter(({ items }) => items.length > 0).length ?? 1;
-  requireOneRollout(options, proposal.hasMore || batchCount > 1);
-  // Otherwise these errors would appear only when the rollout has ended.
-  if (options.stages && validCount < proposal.items.length) {
-    out.message(await describePreview(context, plan, proposal.preview.filter(isInvalid)));
-    abortCommand('differs', 'Nothing was changed: a rollout needs all of its changes to be valid.');
-  }
-  // Opening a change request prints its changes, so do not print them twice.
-  const opensRequest = opensChangeRequest(options) && validCount > 0;
-  const rounds: Proposal[] = [];
-  const counts = { changed: 0, requested: 0 };
+  await requireValidRollout(context, options, plan);
+
+  const opensRequest = opensChangeRequest(options) && validItemsOf(proposal).length > 0;
+  const run: Run = { options, plan, opensRequest, rounds: [], counts: { changed: 0, requested: 0 } };
   try {
-    for (let round: Proposal | undefined = proposal; round;) {
-      // A change request leaves the configs as they are, so a later round would propose the same changes again. All
-      // batches are therefore fetched in advance.
-      const needsRequest = opensChangeRequest(options) || (options.emergency === undefined && needsApproval(round));
-      const batches: readonly Proposal[] =
-        plan.batches ?? (isConfirmed && needsRequest ? await fetchAllBatches(round, plan, rounds) : [round]);
-      round = mergeBatches(round, batches);
-      rounds.push(round);
-      if (!opensRequest && printsText(out)) out.differences(round, await describePreview(context, plan, round.preview));
-      out.message(plan.notes ?? []);
-      warnAboutAffectedRequests(context, round.preview);
-      const stagesHint = await describeRequiredStages(context, options, plan, round);
-      const findings = await findRisks(context, options, plan, batches);
-      if (!isConfirmed) {
-        await risks.report(findings);
-        // A confirmation would change nothing.
-        if (validCount === 0 && !proposal.hasMore) requireAllValid(proposal.preview);
-        const count = `${formatCount(validCount, 'config')}${proposal.hasMore ? ', and more that are not shown' : ''}`;
-        const flags = ['--yes', risks.flagFor(findings) ?? []].flat().join(' ');
-        const nextStep = stagesHint ?? `Add ${flags} to change ${count}.${approvalHint(proposal.preview, options)}`;
-        const hint = `Nothing was changed. ${nextStep}`;
-        if (!previewsByDefault) abortCommand('failed', hint);
-        out.message(hint);
-        return requireAllValid(proposal.preview);
-      }
-      if (stagesHint) abortCommand('failed', stagesHint);
-      await risks.review(findings);
-      if (plan.isSplit) {
-        await submitSplit(context, options, plan, batches);
-        break;
-      }
-      const changedBefore = counts.changed;
-      // Start with the batches that the write policy restricts, so that a refusal comes before anything is changed.
-      for (const batch of batches.toSorted((a, b) => Number(isRestricted(b)) - Number(isRestricted(a))))
-        counts[await submitBatch(context, options, plan, batch)] += validItemsOf(batch).length;
-      if (counts.changed > changedBefore) await reportStoppedSchedules(context, round.preview);
-      const needsAnotherRound: boolean = round.hasMore && counts.changed > changedBefore;
-      round =
-        needsAnotherRound && proposeRest
-          ? withoutEarlierItems(await proposeRest(plan.isSortedByKey && round.items.at(-1)), rounds)
-          : undefined;
-    }
+    if (!isConfirmed) return await previewUnconfirmed(context, run);
+    let nextBatch: Proposal | undefined = proposal;
+    while (nextBatch) nextBatch = await submitRound(context, run, nextBatch);
   } catch (error) {
-    if (counts.requested > 0)
-      out.message(`Incomplete: the change requests cover only ${formatCount(counts.requested, 'config')}.`);
-    if (counts.changed > 0)
-      out.message(`Incomplete: changed only ${formatCount(counts.changed, 'config')}. ${resumeHint}`);
+    reportIncomplete(context, run);
     throw error;
   } finally {
     // Programs expect one JSON document, however many batches there were.
-    if (!opensRequest && !printsText(out) && rounds.length > 0) out.object(mergeBatches(proposal, rounds), '');
+    if (!opensRequest && !printsText(out) && run.rounds.length > 0) out.object(mergeBatches(proposal, run.rounds), '');
   }
+  await reportResult(context, run);
+}
+
+/** With `--stages`, fails unless the changes fit in one rollout and are all valid. */
+async function requireValidRollout(
+  context: ProposalContext,
+  options: ChangeOptions,
+  plan: ProposalOptions,
+): Promise<void> {
+  const { proposal } = plan;
+  const batchCount = plan.batches?.filter(({ items }) => items.length > 0).length ?? 1;
+  requireOneRollout(options, proposal.hasMore || batchCount > 1);
+  // Otherwise these errors would appear only when the rollout has ended.
+  if (options.stages && validItemsOf(proposal).length < proposal.items.length) {
+    context.out.message(await describePreview(context, plan, proposal.preview.filter(isInvalid)));
+    abortCommand('differs', 'Nothing was changed: a rollout needs all of its changes to be valid.');
+  }
+}
+
+/** Shows the first round and how to confirm it. Changes nothing. */
+async function previewUnconfirmed(context: ProposalContext, run: Run): Promise<void> {
+  const { out, risks } = context;
+  const { proposal, batches = [proposal], previewsByDefault } = run.plan;
+  const { stagesHint, findings } = await previewRound(context, run, mergeBatches(proposal, batches), batches);
+  await risks.report(findings);
+  const validCount = validItemsOf(proposal).length;
+  // A confirmation would change nothing.
+  if (validCount === 0 && !proposal.hasMore) requireAllValid(proposal.preview);
+  const count = `${formatCount(validCount, 'config')}${proposal.hasMore ? ', and more that are not shown' : ''}`;
+  const flags = ['--yes', risks.flagFor(findings) ?? []].flat().join(' ');
+  const nextStep = stagesHint ?? `Add ${flags} to change ${count}.${approvalHint(proposal.preview, run.options)}`;
+  const hint = `Nothing was changed. ${nextStep}`;
+  if (!previewsByDefault) abortCommand('failed', hint);
+  out.message(hint);
+  requireAllValid(proposal.preview);
+}
+
+/** Runs the round that begins with this batch. Returns the first batch of the next round, if there is one. */
+async function submitRound(context: ProposalContext, run: Run, firstBatch: Proposal): Promise<Proposal | undefined> {
+  const { options, plan, counts } = run;
+  const batches = await listBatchesOfRound(run, firstBatch);
+  const round = mergeBatches(firstBatch, batches);
+  const { stagesHint, findings } = await previewRound(context, run, round, batches);
+  if (stagesHint) abortCommand('failed', stagesHint);
+  await context.risks.review(findings);
+  if (plan.isSplit) {
+    await submitSplit(context, options, plan, batches);
+    return undefined;
+  }
+
+  const changedBefore = counts.changed;
+  // Start with the batches that the write policy restricts, so that a refusal comes before anything is changed.
+  for (const batch of batches.toSorted((a, b) => Number(isRestricted(b)) - Number(isRestricted(a)))) {
+    const outcome = await submitBatch(context, options, plan, batch);
+    counts[outcome] += validItemsOf(batch).length;
+  }
+  if (counts.changed === changedBefore) return undefined;
+  await reportStoppedSchedules(context, round.preview);
+
+  const { proposeRest, isSortedByKey } = plan;
+  if (!round.hasMore || !proposeRest) return undefined;
+  return withoutEarlierItems(await proposeRest(isSortedByKey && round.items.at(-1)), run.rounds);
+}
+
+async function listBatchesOfRound({ options, plan, rounds }: Run, firstBatch: Proposal): Promise<readonly Proposal[]> {
+  if (plan.batches) return plan.batches;
+  // A change request leaves the configs as they are, so a later round would propose the same changes again. All
+  // batches are therefore fetched in advance.
+  const needsRequest = opensChangeRequest(options) || (options.emergency === undefined && needsApproval(firstBatch));
+  return needsRequest ? fetchAllBatches(firstBatch, plan, rounds) : [firstBatch];
+}
+
+/** Records and prints a round, which is the merged `batches`, and finds out what stands in its way. */
+async function previewRound(
+  context: ProposalContext,
+  { options, plan, opensRequest, rounds }: Run,
+  round: Proposal,
+  batches: readonly Proposal[],
+): Promise<Obstacles> {
+  const { out } = context;
+  rounds.push(round);
+  if (!opensRequest && printsText(out)) out.differences(round, await describePreview(context, plan, round.preview));
+  out.message(plan.notes ?? []);
+  warnAboutAffectedRequests(context, round.preview);
+  const stagesHint = await describeRequiredStages(context, options, plan, round);
+  return { stagesHint, findings: await findRisks(context, options, plan, batches) };
+}
+
+function reportIncomplete({ out }: ProposalContext, { counts }: Run): void {
+  if (counts.requested > 0)
+    out.message(`Incomplete: the change requests cover only ${formatCount(counts.requested, 'config')}.`);
+  if (counts.changed > 0)
+    out.message(`Incomplete: changed only ${formatCount(counts.changed, 'config')}. ${resumeHint}`);
+}
+
+/** Sums up all rounds. Fails if one had an invalid item. */
+async function reportResult(context: ProposalContext, { plan, opensRequest, rounds, counts }: Run): Promise<void> {
+  const { out } = context;
   if (counts.changed > 0) out.message(`Changed ${formatCount(counts.changed, 'config')}.`);
-  const { preview, hasMore } = mergeBatches(proposal, rounds);
+  const { preview, hasMore } = mergeBatches(plan.proposal, rounds);
   if (opensRequest && preview.some(isInvalid))
     out.message(await describePreview(context, plan, preview.filter(isInvalid)));
   if (hasMore) {

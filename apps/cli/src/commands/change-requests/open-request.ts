@@ -108,7 +108,7 @@ export function approvalHint(
   return [...new Map(policyErrors.map((error) => [error.keyword, error])).values()].map(hintFor).join('');
 }
 
-interface ConfigChange extends RequestSummary, Pick<RequestDraft, 'isRollback'>, WriteErrorDetails {
+export interface ConfigChange extends RequestSummary, Pick<RequestDraft, 'isRollback'>, WriteErrorDetails {
   readonly item: ChangesetItem;
   /** The same write as a patch, which a change request gets instead. */
   readonly patch?: ChangesetItem | undefined;

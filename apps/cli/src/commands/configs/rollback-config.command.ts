@@ -173,15 +173,29 @@ async function rollBackToVersion(
   await remindToPromote({ api, out }, project, [key]);
 }
 
-/** Rolls back to a point in time: configs created since then are deleted, and deleted ones are restored. */
-async function rollBackToTime(context: Context, key: string | undefined, at: string, options: Options): Promise<void> {
-  const { id, name } = await context.currentProject();
+/** The collections grow with each batch that `propose` fetches. */
+interface Restoration {
+  readonly propose: (after?: Proposal['items'][number]) => Promise<Proposal>;
+  readonly changedSecrets: ReadonlySet<string>;
+  /** The configs whose content from that time was pruned or erased. */
+  readonly skippedKeys: ReadonlySet<string>;
+  /** The linked configs, which are skipped too, by key. */
+  readonly copies: ReadonlyMap<string, LinkedConfig>;
+}
+
+/** Prepares to ask the server for the changes that restore a point in time. Each skipped config is reported once. */
+function createRestoration(
+  context: Context,
+  projectId: string,
+  { key, at }: { readonly key: string | undefined; readonly at: string },
+  options: Options,
+): Restoration {
   const keys = key === undefined ? undefined : [requireKey(key)];
   const changedSecrets = new Set<string>();
   const skippedKeys = new Set<string>();
   const copies = new Map<string, LinkedConfig>();
   const propose = async (after?: Proposal['items'][number]): Promise<Proposal> => {
-    const path = `/v1/projects/${id}/restorations`;
+    const path = `/v1/projects/${projectId}/restorations`;
     const body = { at, keys, after: after?.key, skipRemoved: options.skipRemoved };
     const batch = await context.api.check<ApiSchemas['RestorationDto']>(path, body);
     for (const secret of batch.changedSecrets ?? []) changedSecrets.add(secret);
@@ -196,6 +210,13 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
     }
     return batch;
   };
+  return { propose, changedSecrets, skippedKeys, copies };
+}
+
+/** Rolls back to a point in time: configs created since then are deleted, and deleted ones are restored. */
+async function rollBackToTime(context: Context, key: string | undefined, at: string, options: Options): Promise<void> {
+  const { id, name } = await context.currentProject();
+  const { propose, changedSecrets, skippedKeys, copies } = createRestoration(context, id, { key, at }, options);
   let proposal = await propose();
   const needsYes = key === undefined || proposal.items.some(({ operation }) => operation === 'delete');
   const rollouts = await listActiveRollouts(context, id, key);

@@ -27,7 +27,7 @@ import type { Query } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Project } from '../../api/find-project';
 import { patchForSet } from './config-patch';
-import { applyOneOrOpenRequest, type ChangesetItem } from '../change-requests/open-request';
+import { type ConfigChange, applyOneOrOpenRequest, type ChangesetItem } from '../change-requests/open-request';
 import { createCandidateRisk, listActiveRollouts, requireNoneActive } from '../rollouts/active-rollouts';
 import { requireSecret } from '../shared/missing-secrets';
 import { type Advice, withAdvice, yesOption } from '../shared/risky-changes';
@@ -376,26 +376,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
     advice,
   };
   const keepsValue = isEqual && !activatesReferences;
-
-  // Setting the current value needs a write only to make a temporary value permanent, or to stop a schedule.
-  if (keepsValue && !hasTime(options)) {
-    const makesPermanent = patch !== undefined && (await takesOverTemporaryValue(context, current, patch));
-    // An emergency patch stops the schedules of its paths even if it changes nothing.
-    const mayStopSchedule = emergency !== undefined && (await findSchedules(context, config)).length > 0;
-    if (!patch || !(makesPermanent || mayStopSchedule)) return reportUnchanged(context, project.id, current, options);
-    const title = shorten(makesPermanent ? `Make ${target} permanent` : `Keep ${target}`, 200);
-    const isApplied = await applyOneOrOpenRequest(
-      context,
-      options,
-      { ...change, title, previewedItem: patch },
-      (query) =>
-        api.change<object>('POST', '/v1/changesets', { title, note, emergency, confirm, items: [patch] }, query),
-    );
-    if (!isApplied) return;
-    const permanent = await requireConfig(api, project, key);
-    if (!makesPermanent) return reportUnchanged(context, project.id, permanent, options);
-    return out.object(permanent, `Made the temporary value of ${target} permanent (version ${permanent.version}).`);
-  }
+  if (keepsValue && !hasTime(options)) return keepCurrentValue(context, assignment, change, options);
 
   const describeOutcome = (request: ChangeRequestDetails) =>
     keepsValue ? describeEqualValue(assignment, request) : [];
@@ -405,17 +386,42 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   if (!updatedConfig) return;
   const appliedChanges = changesBetween(current.content, content);
   const schemaLines = changesSchema ? [`schema changed to ${options.schema}`] : [];
-  const lines = [
-    ...schemaLines,
-    // A removed or moved field may have held one of the passwords, so --secrets shows no values.
-    ...(options.secrets === undefined
+  // A removed or moved field may have held one of the passwords, so --secrets shows no values.
+  const changeLines =
+    options.secrets === undefined
       ? describeChanges(appliedChanges, { key, isPlainData: holdsPlainData(updatedConfig) })
-      : appliedChanges.map(({ pointer, kind }) => `${pointer} ${kind}`)),
-  ].map((line) => `  ${line}`);
+      : appliedChanges.map(({ pointer, kind }) => `${pointer} ${kind}`);
+  const lines = [...schemaLines, ...changeLines].map((line) => `  ${line}`);
   out.object(updatedConfig, [`Updated ${key} to version ${updatedConfig.version}.`, ...lines]);
   requireActiveTemplate(updatedConfig, options);
   warnAboutExposedValues(context, key, appliedChanges);
   await remindToPromote({ api, out }, project, [key]);
+}
+
+/** Setting the current value needs a write only to make a temporary value permanent, or to stop a schedule. */
+async function keepCurrentValue(
+  context: Context,
+  { project, current, target, configPath: { key } }: Assignment,
+  change: ConfigChange,
+  options: Options,
+): Promise<void> {
+  const { api, out } = context;
+  const { note, emergency, confirm } = options;
+  const { patch } = change;
+  const makesPermanent = patch !== undefined && (await takesOverTemporaryValue(context, current, patch));
+  // An emergency patch stops the schedules of its paths even if it changes nothing.
+  const mayStopSchedule =
+    emergency !== undefined && (await findSchedules(context, { projectId: project.id, key })).length > 0;
+  if (!patch || !(makesPermanent || mayStopSchedule)) return reportUnchanged(context, project.id, current, options);
+
+  const title = shorten(makesPermanent ? `Make ${target} permanent` : `Keep ${target}`, 200);
+  const isApplied = await applyOneOrOpenRequest(context, options, { ...change, title, previewedItem: patch }, (query) =>
+    api.change<object>('POST', '/v1/changesets', { title, note, emergency, confirm, items: [patch] }, query),
+  );
+  if (!isApplied) return;
+  const permanent = await requireConfig(api, project, key);
+  if (!makesPermanent) return reportUnchanged(context, project.id, permanent, options);
+  out.object(permanent, `Made the temporary value of ${target} permanent (version ${permanent.version}).`);
 }
 
 /** A patch that sets the current value creates a version only if a temporary change owns that value. */

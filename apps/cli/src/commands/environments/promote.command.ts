@@ -1,5 +1,5 @@
 // `cg promote` copies values from a source, which is the base project or the --from environment, to an environment.
-// Whole configs go through the server's promotion API. For paths (`isByField`), `cg` builds the patches itself and sends
+// Whole configs go through the server's promotion API. For paths (`fields`), `cg` builds the patches itself and sends
 // them as an ordinary changeset. A dry run always comes first, and supplies the warnings and the diffs.
 import { countInstances, pointerOf, shorten, textOf } from '@config-guardian/values';
 import type { Command } from 'commander';
@@ -8,6 +8,7 @@ import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../../api/policy-errors';
 import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { type ChangeOptions, withChangeOptions } from '../change-requests/change-options';
+import type { ChangeRequest } from '../change-requests/change-request';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import {
   type RequestDraft,
@@ -28,7 +29,7 @@ import { describeInstances } from '../deletions/deletion-preview';
 import { findEnvironment, type Project } from '../../api/find-project';
 import { missingSecretHints } from '../shared/missing-secrets';
 import { yesOption } from '../shared/risky-changes';
-import { planFields } from './promoted-fields';
+import { type FieldPlan, type Sides, planFields } from './promoted-fields';
 import { type Promotion, findingsOf, reportTargetOverrides, reportUnpromoted } from './promotion-report';
 import { findBaseProject } from './environments.command';
 import { inPromotionOrder, listEnvironments } from '../shared/sibling-environments';
@@ -45,6 +46,25 @@ interface Options extends ChangeOptions {
 
 /** Only the items of a dry run have `changes`, `errors` and schemas. */
 type PromotedItem = WithOptional<ApiSchemas['DryRunItemDto'], 'changes' | 'errors' | 'schema' | 'previousSchema'>;
+
+interface PromotionPlan {
+  /** The target environment and the keys or paths, as on the command line. */
+  readonly name: string;
+  readonly keys: readonly string[];
+  readonly baseProject: Project;
+  /** The --from environment. */
+  readonly source: Project | undefined;
+  readonly environment: Project;
+  readonly sides: Sides;
+  /** The instances that use the target environment. */
+  readonly instances: ApiSchemas['InstancesDto']['items'];
+  /** Set if the arguments are paths. Otherwise `selection` tells the server which configs to promote. */
+  readonly fields: FieldPlan | undefined;
+  readonly selection: Omit<ApiSchemas['RequestedPromotionDto'], 'projectId'>;
+  readonly title: string;
+  /** The value of -p for the target environment, for hints. */
+  readonly projectArgument: string;
+}
 
 const noChanges: Promotion = { changesets: [], kept: [], ended: [] };
 
@@ -80,122 +100,211 @@ export const promoteCommand = (): Command =>
     .option('--keep-conflicts', "In a merged text, keep the environment's lines where both changed them")
     .option('--dry-run', 'Show the changes without applying them')
     .addOption(yesOption())
-    .action(
-      withContext(async (context, name: string, keys: readonly string[], options: Options) => {
-        const { api, out, risks } = context;
-        const { from, note, dryRun, emergency, confirm, mergeText, keepConflicts } = options;
-        const paths = keys.map(parseConfigPath);
-        const isByField = keys.some((key) => key.includes('#'));
-        requireCompatibleSelection(keys, isByField, options);
-        const include = options.include
-          ?.map(parseConfigPath)
-          .map(({ key, tokens }) => ({ key, pointer: pointerOf(tokens) }));
-        if (include && from === undefined)
-          abortCommand('failed', '--include needs --from, the environment that has the override.');
-        if (include && options.stages)
-          abortCommand(
-            'failed',
-            '--include changes three projects, but a rollout is for one. Name the path without --include, or omit --stages for a new config.',
-          );
+    .action(withContext(promote));
 
-        const baseProject = await findBaseProject(context);
-        const environment = await findEnvironment(api, baseProject, name);
-        const source = from === undefined ? undefined : await findEnvironment(api, baseProject, from);
-        // Fetch the instances before promoting, so that a failed lookup cannot hide how many of them are affected.
-        const instances = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${environment.id}/instances`);
-        const hasInstances = instances.items.length > 0;
-        const names = { target: name, base: baseProject.name, source: source?.name };
-        const sides = { source: source ?? baseProject, target: environment };
-        if (isByField && source?.id === environment.id) abortCommand('failed', '--from must name another environment.');
-        const fields = isByField ? await planFields(context, sides, paths, options) : undefined;
-        // The server gets fields as an ordinary patch, so it cannot know that the source already stores their values.
-        if (fields) risks.dismiss('plain-password');
+async function promote(context: Context, name: string, keys: readonly string[], options: Options): Promise<void> {
+  const { out, risks } = context;
+  const plan = await planPromotion(context, name, keys, options);
+  if (plan.fields?.items.length === 0) {
+    await risks.review(plan.fields.risks);
+    return out.object(noChanges, []);
+  }
+  const pending = await listPendingIfPossible(context, plan.environment.id);
 
-        const selection = { from: source?.id, ...(keys.length > 0 && { keys }), include, mergeText, keepConflicts };
-        const title = `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? baseProject.name)} to ${name}`;
-        const send = async (intent: object, query: Query = {}): Promise<Promotion> => {
-          if (!fields)
-            return api.change('POST', `/v1/projects/${environment.id}/promotions`, { ...selection, ...intent }, query);
-          const body = { title: shorten(title, 200), items: fields.items, ...intent };
-          const changeset = await api.change<ApiSchemas['ChangesetDto']>('POST', '/v1/changesets', body, query);
-          return { ...noChanges, changesets: [changeset], ...(changeset.warnings && { warnings: changeset.warnings }) };
-        };
-        if (fields?.items.length === 0) {
-          await risks.review(fields.risks);
-          return out.object(noChanges, []);
-        }
-        const promote = (query: Query): Promise<Promotion> => send({ note, emergency, confirm }, query);
-        const changes = fields ? { items: fields.items } : { promotion: { projectId: environment.id, ...selection } };
-        const buildDraft = (): RequestDraft => ({ title, note, ...changes });
-        const projectArgument = quoteForShell(`${baseProject.name}/${name}`);
-        const pending = await listPendingIfPossible(context, environment.id);
+  // The dry run comes first, because warnings must precede the write, and a change request does not report what it
+  // leaves out. Its promise is awaited again below: as the result of --dry-run, and to report its failure.
+  const dryRunResponse = sendPromotion(context, plan, { note: options.note, ...toDryRunFields(options) });
+  const preview = await dryRunResponse.catch(ignoreApiError);
+  await reviewPreview(context, plan, preview, options);
 
-        // The dry run comes first, because warnings must precede the write, and a change request does not report what it
-        // leaves out. Its promise is awaited again below: as the result of --dry-run, and to report its failure.
-        const dryRunResponse = send({ note, ...toDryRunFields(options) });
-        const onFailedPreview = warnAboutFailedCheck(context, 'affected change requests');
-        const preview = await dryRunResponse.catch((error: unknown) => {
-          // A preview does more work than the promotion, so it can fail where the promotion, with its own checks, succeeds.
-          if (!(error instanceof ApiError)) throw error;
-        });
-        if (preview) warnAboutAffectedRequests(context, itemsOf(preview));
-        await risks.review([...(fields?.risks ?? []), ...(preview ? findingsOf(preview) : [])]);
-        requireOneRollout(options, (preview?.changesets.length ?? 0) > 1);
+  const response = options.dryRun ? dryRunResponse : submitPromotion(context, plan, preview, options);
+  const promotion = await response.catch((error: unknown) => rethrowUnlessEmptyRequest(error, plan, preview));
+  // A rejected preview is reported only now, because the promotion usually fails with the same error.
+  await dryRunResponse.catch(warnAboutFailedCheck(context, 'affected change requests'));
 
-        // Resolves with undefined if the changes went into a change request.
-        const submit = async (): Promise<Promotion | undefined> => {
-          if (!options.stages || !preview?.changesets.length)
-            return applyOrOpenRequest(context, options, buildDraft, promote);
-          if (toPhases(itemsOf(preview)).length > 1) requireValid(itemsOf(preview), projectArgument);
-          await promoteInPhases(context, environment, itemsOf(preview), buildDraft(), options);
-          return undefined;
-        };
-        const promotion = await (dryRun ? dryRunResponse : submit()).catch((error: unknown) => {
-          if (!(error instanceof ApiError)) throw error;
-          error.advice = missingSecretHints(error.errors, ` -p ${projectArgument}`);
-          // The server rejects a change request without changes. The preview then explains why there are none.
-          const isEmptyRequest = error.code === 'request-not-ready' && preview?.changesets.length === 0;
-          if (!isEmptyRequest) throw error;
-        });
-        // A rejected preview is reported only now, because the promotion usually fails with the same error.
-        await dryRunResponse.catch(onFailedPreview);
+  // The changes went into a change request, or there were none.
+  if (!promotion) return preview && reportOmissions(context, plan, preview, pending);
+  printPromotion(context, plan, promotion, preview);
+  await reportOmissions(context, plan, promotion, pending);
+  if (options.dryRun) return concludeDryRun(context, plan, itemsOf(promotion), options);
+  if (preview) await reportStoppedSchedules(context, itemsOf(preview));
+  await concludePromotion(context, plan, itemsOf(promotion));
+}
 
-        const reportOmissions = async (result: Promotion): Promise<void> => {
-          if (!fields) await reportTargetOverrides(context, sides, keys, result, itemsOf(result));
-          reportUnpromoted(context, result, names);
-          if (result.changesets.length === 0) reportRunningChanges(context, pending);
-        };
-        if (!promotion) return preview && reportOmissions(preview);
-        const items = itemsOf(promotion);
-        const labels = new Map([baseProject, source].map((other) => [other?.id, `  (${other?.name})`]));
-        out.object(
-          promotion,
-          withPreviewedChanges(items, preview ?? noChanges, isByField).flatMap((item) =>
-            describeItem(item, labels.get(item.projectId)),
-          ),
-        );
-        await reportOmissions(promotion);
-        if (preview && !dryRun) await reportStoppedSchedules(context, itemsOf(preview));
-        requireValid(items, projectArgument);
-        if (dryRun) await requirePossible(context, { projectId: environment.id, items, previews: items }, options);
-        for (const { key, operation } of items)
-          if (operation === 'delete' && !dryRun)
-            out.message(`Deleted ${key} from ${name}. To restore it, run: cg restore ${key} -p ${projectArgument}`);
-        if (items.length === 0) return;
-        if (!items.some(({ projectId }) => projectId === environment.id))
-          return out.message(`${dryRun ? 'Dry run: nothing would be' : 'Nothing was'} promoted to ${name}.`);
-        if (from === undefined) await suggestPromotingFrom(context, baseProject, environment);
-        const instanceCount = describeInstances(countInstances(instances.items));
-        if (dryRun)
-          out.message(
-            `Dry run: the promotion to ${name} is valid${hasInstances ? ` and would affect ${instanceCount}` : ''}.${approvalHint(items, options)}`,
-          );
-        else if (hasInstances)
-          out.message(
-            `${name} is in use by ${instanceCount}. To undo the promotion, run cg undo with its number from: cg activity -p ${projectArgument}`,
-          );
-      }),
+/** Checks the arguments, and looks up the projects and the fields that they name. */
+async function planPromotion(
+  context: Context,
+  name: string,
+  keys: readonly string[],
+  options: Options,
+): Promise<PromotionPlan> {
+  const { api, risks } = context;
+  const { from, mergeText, keepConflicts } = options;
+  const paths = keys.map(parseConfigPath);
+  const isByField = keys.some((key) => key.includes('#'));
+  requireCompatibleSelection(keys, isByField, options);
+  const include = parseIncludes(options);
+
+  const baseProject = await findBaseProject(context);
+  const environment = await findEnvironment(api, baseProject, name);
+  const source = from === undefined ? undefined : await findEnvironment(api, baseProject, from);
+  // Fetch the instances before promoting, so that a failed lookup cannot hide how many of them are affected.
+  const instances = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${environment.id}/instances`);
+  const sides = { source: source ?? baseProject, target: environment };
+  if (isByField && source?.id === environment.id) abortCommand('failed', '--from must name another environment.');
+  const fields = isByField ? await planFields(context, sides, paths, options) : undefined;
+  // The server gets fields as an ordinary patch, so it cannot know that the source already stores their values.
+  if (fields) risks.dismiss('plain-password');
+
+  return {
+    name,
+    keys,
+    baseProject,
+    source,
+    environment,
+    sides,
+    instances: instances.items,
+    fields,
+    selection: { from: source?.id, ...(keys.length > 0 && { keys }), include, mergeText, keepConflicts },
+    title: `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? baseProject.name)} to ${name}`,
+    projectArgument: quoteForShell(`${baseProject.name}/${name}`),
+  };
+}
+
+function parseIncludes({ include, from, stages }: Options): PromotionPlan['selection']['include'] {
+  if (!include) return undefined;
+  const paths = include.map(parseConfigPath).map(({ key, tokens }) => ({ key, pointer: pointerOf(tokens) }));
+  if (from === undefined) abortCommand('failed', '--include needs --from, the environment that has the override.');
+  if (stages)
+    abortCommand(
+      'failed',
+      '--include changes three projects, but a rollout is for one. Name the path without --include, or omit --stages for a new config.',
     );
+  return paths;
+}
+
+/** `intent` has the fields of the body that differ between a dry run and a write. */
+async function sendPromotion(
+  { api }: Context,
+  { environment, fields, selection, title }: PromotionPlan,
+  intent: object,
+  query: Query = {},
+): Promise<Promotion> {
+  if (!fields)
+    return api.change('POST', `/v1/projects/${environment.id}/promotions`, { ...selection, ...intent }, query);
+  const body = { title: shorten(title, 200), items: fields.items, ...intent };
+  const changeset = await api.change<ApiSchemas['ChangesetDto']>('POST', '/v1/changesets', body, query);
+  return { ...noChanges, changesets: [changeset], ...(changeset.warnings && { warnings: changeset.warnings }) };
+}
+
+/** A preview does more work than the promotion, so it can fail where the promotion, with its own checks, succeeds. */
+function ignoreApiError(error: unknown): undefined {
+  if (!(error instanceof ApiError)) throw error;
+  return undefined;
+}
+
+/** Shows the warnings, and fails if a risk is refused. `preview` is undefined if the server has rejected the dry run. */
+async function reviewPreview(
+  context: Context,
+  { fields }: PromotionPlan,
+  preview: Promotion | undefined,
+  options: Options,
+): Promise<void> {
+  if (preview) warnAboutAffectedRequests(context, itemsOf(preview));
+  await context.risks.review([...(fields?.risks ?? []), ...(preview ? findingsOf(preview) : [])]);
+  requireOneRollout(options, preview !== undefined && preview.changesets.length > 1);
+}
+
+/** Resolves with undefined if the changes went into a change request. */
+async function submitPromotion(
+  context: Context,
+  plan: PromotionPlan,
+  preview: Promotion | undefined,
+  options: Options,
+): Promise<Promotion | undefined> {
+  const { environment, fields, selection, title } = plan;
+  const { note, emergency, confirm } = options;
+  const changes = fields ? { items: fields.items } : { promotion: { projectId: environment.id, ...selection } };
+  const buildDraft = (): RequestDraft => ({ title, note, ...changes });
+  if (options.stages && preview && preview.changesets.length > 0) {
+    const items = itemsOf(preview);
+    if (toPhases(items).length > 1) requireValid(items, plan.projectArgument);
+    await promoteInPhases(context, environment, items, buildDraft(), options);
+    return undefined;
+  }
+  const apply = (query: Query): Promise<Promotion> => sendPromotion(context, plan, { note, emergency, confirm }, query);
+  return applyOrOpenRequest(context, options, buildDraft, apply);
+}
+
+/** The server rejects a change request without changes. That is no failure: the preview explains why there are none. */
+function rethrowUnlessEmptyRequest(error: unknown, plan: PromotionPlan, preview: Promotion | undefined): undefined {
+  if (!(error instanceof ApiError)) throw error;
+  error.advice = missingSecretHints(error.errors, ` -p ${plan.projectArgument}`);
+  const isEmptyRequest = error.code === 'request-not-ready' && preview?.changesets.length === 0;
+  if (!isEmptyRequest) throw error;
+  return undefined;
+}
+
+function printPromotion(
+  { out }: Context,
+  { baseProject, source, fields }: PromotionPlan,
+  promotion: Promotion,
+  preview: Promotion | undefined,
+): void {
+  const labels = new Map([baseProject, source].map((other) => [other?.id, `  (${other?.name})`]));
+  const items = withPreviewedChanges(itemsOf(promotion), preview ?? noChanges, fields !== undefined);
+  const lines = items.flatMap((item) => describeItem(item, labels.get(item.projectId)));
+  out.object(promotion, lines);
+}
+
+/** Explains what the promotion leaves as it is. `pending` has the pending change requests of the target. */
+async function reportOmissions(
+  context: Context,
+  { name, keys, baseProject, source, sides, fields }: PromotionPlan,
+  result: Promotion,
+  pending: readonly ChangeRequest[],
+): Promise<void> {
+  if (!fields) await reportTargetOverrides(context, sides, keys, result, itemsOf(result));
+  reportUnpromoted(context, result, { target: name, base: baseProject.name, source: source?.name });
+  if (result.changesets.length === 0) reportRunningChanges(context, pending);
+}
+
+/** With --include, the items may all be for the base project and the source. */
+const changesTarget = ({ environment }: PromotionPlan, items: readonly PromotedItem[]): boolean =>
+  items.some(({ projectId }) => projectId === environment.id);
+
+async function concludeDryRun(
+  context: Context,
+  plan: PromotionPlan,
+  items: readonly PromotedItem[],
+  options: Options,
+): Promise<void> {
+  const { out } = context;
+  const { name, baseProject, source, environment, instances } = plan;
+  requireValid(items, plan.projectArgument);
+  await requirePossible(context, { projectId: environment.id, items, previews: items }, options);
+  if (items.length === 0) return;
+  if (!changesTarget(plan, items)) return out.message(`Dry run: nothing would be promoted to ${name}.`);
+  if (!source) await suggestPromotingFrom(context, baseProject, environment);
+  const effect = instances.length > 0 ? ` and would affect ${describeInstances(countInstances(instances))}` : '';
+  out.message(`Dry run: the promotion to ${name} is valid${effect}.${approvalHint(items, options)}`);
+}
+
+async function concludePromotion(context: Context, plan: PromotionPlan, items: readonly PromotedItem[]): Promise<void> {
+  const { out } = context;
+  const { name, baseProject, source, environment, instances, projectArgument } = plan;
+  requireValid(items, projectArgument);
+  for (const { key, operation } of items)
+    if (operation === 'delete')
+      out.message(`Deleted ${key} from ${name}. To restore it, run: cg restore ${key} -p ${projectArgument}`);
+  if (items.length === 0) return;
+  if (!changesTarget(plan, items)) return out.message(`Nothing was promoted to ${name}.`);
+  if (!source) await suggestPromotingFrom(context, baseProject, environment);
+  if (instances.length > 0)
+    out.message(
+      `${name} is in use by ${describeInstances(countInstances(instances))}. To undo the promotion, run cg undo with its number from: cg activity -p ${projectArgument}`,
+    );
+}
 
 function requireCompatibleSelection(keys: readonly string[], isByField: boolean, options: Options): void {
   const { include, mergeText, keepConflicts } = options;

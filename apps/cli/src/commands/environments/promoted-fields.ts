@@ -25,6 +25,11 @@ export interface Sides {
   readonly target: Project;
 }
 
+export interface FieldPlan {
+  readonly items: readonly ChangesetItem[];
+  readonly risks: readonly Finding[];
+}
+
 /** Compares one config, or all that differ. In the result, `left` is the target and `right` is the source. */
 export function compareFields(
   { api }: Context,
@@ -41,33 +46,17 @@ export async function planFields(
   sides: Sides,
   paths: readonly ConfigPath[],
   options: ChangeOptions,
-): Promise<{ readonly items: readonly ChangesetItem[]; readonly risks: readonly Finding[] }> {
-  const { source, target } = sides;
+): Promise<FieldPlan> {
+  const { target } = sides;
   const items: ChangesetItem[] = [];
   const risks: Finding[] = [];
   for (const key of new Set(paths.map((path) => path.key))) {
     const [config] = await compareFields(context, sides, key);
-    const { left: inTarget, right: inSource, fields = [], omittedFields } = config ?? {};
-    // A config's `source` field means that it is linked to another project.
-    if (inTarget?.source) abortCommand('failed', describeLink(key, inTarget.source));
-    if (inSource?.source && !inTarget)
-      abortCommand('failed', `${describeLink(key, inSource.source)} Link it in ${target.name} too.`);
-    if (!inTarget && inSource && source.parentId !== null && inSource.baseVersion === undefined)
-      abortCommand('failed', `${key} was created in ${source.name}. Instead of the path, use: ${key} --include ${key}`);
-    if (!inTarget || !inSource)
-      abortCommand('failed', `${(inSource ? target : source).name} has no config "${key}". Promote the whole config.`);
-    if (omittedFields) abortCommand('failed', `${key} has too many differences to list. Copy the value with cg set.`);
+    const { fields, targetVersion } = requireCopyableConfig(sides, key, config);
     const namedPaths = paths.filter((each) => each.key === key);
     const chosen = new Set<Field>();
     for (const path of namedPaths) {
-      const requested = pointerOf(path.tokens);
-      const outer = fields.find(({ pointer }) => requested.startsWith(`${pointer}/`));
-      if (outer)
-        abortCommand(
-          'failed',
-          `${key}#${requested} is part of one value, ${key}#${outer.pointer}. To change only this part, use cg set in ${target.name}.`,
-        );
-      const matches = fields.filter(({ pointer }) => isAtOrBelow(pointer, requested));
+      const matches = selectFields(target, path, fields);
       if (matches.length === 0) await reportEqual(context, sides, path, options);
       for (const field of matches) chosen.add(field);
     }
@@ -75,9 +64,40 @@ export async function planFields(
     for (const field of chosen) risks.push(...reviewField(context, sides, key, field, named.includes(field.pointer)));
     risks.push(...(await findRemainingExpiries(context, target, { key, named, differing: [...chosen] })));
     if (chosen.size > 0)
-      items.push(toPromotionItem({ projectId: target.id, key, expectedVersion: inTarget.version }, [...chosen]));
+      items.push(toPromotionItem({ projectId: target.id, key, expectedVersion: targetVersion }, [...chosen]));
   }
   return { items, risks };
+}
+
+/** Returns the fields that differ. Fails unless both sides have the config, and the target can change it. */
+function requireCopyableConfig(
+  { source, target }: Sides,
+  key: string,
+  config: ApiSchemas['ComparedConfigDto'] | undefined,
+): { readonly fields: readonly Field[]; readonly targetVersion: number } {
+  const { left: inTarget, right: inSource, fields = [], omittedFields } = config ?? {};
+  // A config's `source` field means that it is linked to another project.
+  if (inTarget?.source) abortCommand('failed', describeLink(key, inTarget.source));
+  if (inSource?.source && !inTarget)
+    abortCommand('failed', `${describeLink(key, inSource.source)} Link it in ${target.name} too.`);
+  if (!inTarget && inSource && source.parentId !== null && inSource.baseVersion === undefined)
+    abortCommand('failed', `${key} was created in ${source.name}. Instead of the path, use: ${key} --include ${key}`);
+  if (!inTarget || !inSource)
+    abortCommand('failed', `${(inSource ? target : source).name} has no config "${key}". Promote the whole config.`);
+  if (omittedFields) abortCommand('failed', `${key} has too many differences to list. Copy the value with cg set.`);
+  return { fields, targetVersion: inTarget.version };
+}
+
+/** Returns the fields at or below the path. Fails if the path is inside a field, which can only be copied as a whole. */
+function selectFields(target: Project, { key, tokens }: ConfigPath, fields: readonly Field[]): readonly Field[] {
+  const requested = pointerOf(tokens);
+  const outer = fields.find(({ pointer }) => requested.startsWith(`${pointer}/`));
+  if (outer)
+    abortCommand(
+      'failed',
+      `${key}#${requested} is part of one value, ${key}#${outer.pointer}. To change only this part, use cg set in ${target.name}.`,
+    );
+  return fields.filter(({ pointer }) => isAtOrBelow(pointer, requested));
 }
 
 /** Fails if the field cannot be copied, and otherwise returns its risks. `isNamed` is false below a named path. */

@@ -275,79 +275,148 @@ async function applyInParts(
 async function planApply(
   context: Context,
   directory: string,
-  { keys, movedKeys }: Selection,
+  selection: Selection,
   options: Options,
   onSchemaCreated: (schema: CreatedSchema) => void,
 ): Promise<ApplyPlan> {
-  const { api, out } = context;
-  const { base, dryRun: isDryRun = false, prune = false, inferSchema: infersSchemas = false } = options;
+  const { keys } = selection;
+  const { dryRun: isDryRun = false, inferSchema: infersSchemas = false } = options;
+  const changes = await findLocalChanges(context, directory, keys, options);
+  const { comparison, schemas } = changes;
+  const target = { project: comparison.project, directory, schemas, isDryRun, infersSchemas };
+  const missingSchemas = await findMissingSchemas(context, target, changes.steps);
+
+  // A new config can be prepared only once its schema exists, and schemas are created only after the review.
+  const stepsWithoutSchema: readonly Step[] = missingSchemas.map(({ step }) => step);
+  const stepsWithSchema = changes.steps.filter((step) => !stepsWithoutSchema.includes(step));
+  const prepared = await prepareSteps(context, changes, stepsWithSchema);
+  const preview = await previewSteps(context, comparison, { ...prepared, missingSchemas }, options);
+  const allSteps = [...prepared.steps, ...stepsWithoutSchema];
+  const warnings = withoutMovedPasswords(preview.warnings, selection);
+  const findings = await findRisks(context, changes, { keys, allSteps, warnings }, options);
+  // Authors must not approve their own commits, so a failure to list them has to be known before the review.
+  if (opensChangeRequest(options)) await findRequestOrigin(comparison, directory, keys);
+  await context.risks.review([...findings, ...comparison.gitFailures]);
+
+  const createsSchemas = !isDryRun && missingSchemas.length > 0;
+  if (createsSchemas) await createSchemas(context, target, missingSchemas, onSchemaCreated);
+  const { steps, items } = createsSchemas ? await prepareSteps(context, changes, changes.steps) : prepared;
+  const differences = diffSteps(comparison, steps, isDryRun ? stepsWithoutSchema : []);
+  return { keys, comparison, steps, items, differences, previews: preview.items };
+}
+
+/** The changes in the files, before the server has validated them. */
+interface LocalChanges {
+  readonly comparison: Comparison;
+  readonly schemas: SchemasFile;
+  /** Without `--prune`, it omits the deletions. */
+  readonly steps: readonly Step[];
+  // The risks that were found along the way.
+  readonly unmappedFiles: readonly Finding[];
+  readonly temporaryCommits: readonly Finding[];
+  readonly lostSchemas: readonly Finding[];
+}
+
+/** Compares the files with the server, and prints the warnings about them. Fails on a conflict or an unsafe `--prune`. */
+async function findLocalChanges(
+  context: Context,
+  directory: string,
+  keys: readonly string[],
+  options: Options,
+): Promise<LocalChanges> {
+  const { out } = context;
+  const { base, expand, dryRun: isDryRun = false, prune = false } = options;
   const isRequest = opensChangeRequest(options);
   const hasExplicitKeys = keys.length > 0;
   const mayPrompt = base === undefined && !isDryRun;
   const unmappedFiles = hasExplicitKeys ? [] : await findUnmappedFiles(out, directory, { mayPrompt });
   // A skipped file can explain a later error, such as an unsafe --prune.
   await context.risks.report(unmappedFiles);
-  const { expand } = options;
   const files = readDirectory(directory, keys, expand);
   const comparison = await compareDirectory(context, directory, files, { keys, base, isDryRun, isRequest, expand });
   const schemas = new SchemasFile(directory);
+
   await requireMergedFiles(comparison);
   if (prune) await requireSafePrune(comparison, hasExplicitKeys);
+  const temporaryCommits = await checkConflicts(context, comparison, prune);
+
+  const steps = selectSteps(comparison, prune, out);
+  warnAboutFiles(out, steps);
+  reportKeptReferences(context, steps);
+  await warnAboutOverrides(context, comparison);
+  const lostSchemas = options.inferSchema ? findLostSchemas(comparison, schemas) : [];
+  return { comparison, schemas, steps, unmappedFiles, temporaryCommits, lostSchemas };
+}
+
+/** Fails on a conflict. Returns the risks of commits that overlap with temporary changes. */
+async function checkConflicts(context: Context, comparison: Comparison, prune: boolean): Promise<readonly Finding[]> {
   const temporaryDeletions = await findTemporaryDeletionsOrWarn(context, comparison);
   requireNoConflict(comparison, prune, temporaryDeletions);
   const temporaryCommits = await findTemporaryCommits(comparison, prune ? temporaryDeletions : new Set());
-  if (temporaryCommits.length === 0) warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
+  if (temporaryCommits.length === 0) warnAboutTemporaryMatches(context.out, comparison, temporaryDeletions);
+  return temporaryCommits;
+}
 
-  const selectedSteps = selectSteps(comparison, prune, out);
-  warnAboutFiles(out, selectedSteps);
-  reportKeptReferences(context, selectedSteps);
-  const { project } = comparison;
-  await warnAboutOverrides(context, comparison);
-  const lostSchemas = infersSchemas ? findLostSchemas(comparison, schemas) : [];
-  const target = { project, directory, schemas, isDryRun, infersSchemas };
-  const missingSchemas = await findMissingSchemas(context, target, selectedSteps);
-  const stepsWithoutSchema: readonly Step[] = missingSchemas.map(({ step }) => step);
-  const prepare = async (selected: readonly Step[]): Promise<Part> => {
-    const steps = await convertUntypedValues(api, selected, schemas);
-    return { steps, items: await toChangesetItems(api, project.id, steps, schemas) };
-  };
-  const prepared = await prepare(selectedSteps.filter((step) => !stepsWithoutSchema.includes(step)));
-  const allSteps = [...prepared.steps, ...stepsWithoutSchema];
-  const preview = await previewSteps(context, comparison, { ...prepared, missingSchemas }, options);
+/** Gives untyped values their types, and converts the steps to the format of the API. */
+async function prepareSteps(
+  { api }: Context,
+  { comparison, schemas }: LocalChanges,
+  selected: readonly Step[],
+): Promise<Part> {
+  const steps = await convertUntypedValues(api, selected, schemas);
+  return { steps, items: await toChangesetItems(api, comparison.project.id, steps, schemas) };
+}
+
+function withoutMovedPasswords(warnings: readonly Finding[], { movedKeys }: Selection): readonly Finding[] {
   const isMoved = ({ code, key = '' }: Finding): boolean =>
     movedKeys.includes(key) && (code === 'plain-password' || code === 'secret-replaced');
-  const warnings = preview.warnings.filter((warning) => !isMoved(warning));
-  const keepsExpiries = options.until !== undefined && base === undefined && allSteps.length === 0;
-  const findings = [
-    ...unmappedFiles,
+  return warnings.filter((warning) => !isMoved(warning));
+}
+
+interface PreviewedSteps extends Pick<Selection, 'keys'> {
+  /** The prepared steps, followed by those whose schemas are missing. */
+  readonly allSteps: readonly Step[];
+  /** The warnings of the server's dry run. */
+  readonly warnings: readonly Finding[];
+}
+
+/** Returns all risks, in the order in which they are shown. */
+async function findRisks(
+  context: Context,
+  changes: LocalChanges,
+  { keys, allSteps, warnings }: PreviewedSteps,
+  options: Options,
+): Promise<readonly Finding[]> {
+  const { api } = context;
+  const { comparison, schemas } = changes;
+  const keepsExpiries = options.until !== undefined && options.base === undefined && allSteps.length === 0;
+  return [
+    ...changes.unmappedFiles,
     ...findLinkedEdits(comparison.linkedFiles),
-    ...temporaryCommits,
+    ...changes.temporaryCommits,
     ...(keepsExpiries ? findKeptExpiries(comparison) : []),
-    ...(prune && options.stages ? findNeededConfigs(comparison) : []),
-    ...lostSchemas,
+    ...(options.prune && options.stages ? findNeededConfigs(comparison) : []),
+    ...changes.lostSchemas,
     ...findSkippedKeys(comparison, keys, allSteps),
     ...(await findSchemaEdits(comparison, schemas)),
-    ...toStaleRisks(comparison, await findStaleValues(api, comparison, selectedSteps)),
+    ...toStaleRisks(comparison, await findStaleValues(api, comparison, changes.steps)),
     ...findTemporaryLists(allSteps),
     ...(await findOlderSecrets(api, comparison)),
     ...(await findReusedNames(comparison)),
     ...(await withHaltedCommits(context, { keys, comparison, steps: allSteps }, warnings, options)),
   ];
-  // Authors must not approve their own commits, so a failure to list them has to be known before the review.
-  if (isRequest) await findRequestOrigin(comparison, directory, keys);
-  await context.risks.review([...findings, ...comparison.gitFailures]);
+}
 
-  const createsSchemas = !isDryRun && missingSchemas.length > 0;
-  if (createsSchemas) await createSchemas(context, target, missingSchemas, onSchemaCreated);
-  const { steps, items } = createsSchemas ? await prepare(selectedSteps) : prepared;
-  // Show only what is sent, without the skipped keys.
+/** Shows only what is sent, without the skipped keys. `unvalidatedSteps` are those that a dry run cannot send. */
+function diffSteps(
+  comparison: Comparison,
+  steps: readonly Step[],
+  unvalidatedSteps: readonly Step[],
+): readonly Difference[] {
   const diff = (shown: readonly Step[]) =>
     listDifferences(comparison, { steps: shown, outdatedKeys: [], conflicts: [] });
-  const unvalidated = diff(isDryRun ? stepsWithoutSchema : []).map((each) => ({
-    ...each,
-    isUnvalidated: true as const,
-  }));
-  return { keys, comparison, steps, items, differences: [...diff(steps), ...unvalidated], previews: preview.items };
+  const unvalidated = diff(unvalidatedSteps).map((each) => ({ ...each, isUnvalidated: true as const }));
+  return [...diff(steps), ...unvalidated];
 }
 
 function reportKeptReferences({ out, targetFlags }: Context, steps: readonly Step[]): void {

@@ -51,40 +51,66 @@ export async function requirePossible(
   change: PlannedChange,
   options: ChangeOptions,
 ): Promise<void> {
-  const { stages, check: checks, ignore, requireWork, unstaged, at, detach, emergency } = options;
+  const { stages } = options;
+  const resumed = stages ? await findResumable(context, change, options) : undefined;
+  requireNoBlockingError(change, resumed, options);
+  if (!stages) return;
+
   const phases = toPhases(change.items);
-  const resumed = stages && (await findResumable(context, change, options));
+  requireWaitingBetween(phases, options);
+  if (resumed?.rollout?.state === 'halted' && 'dryRun' in options)
+    abortCommand('differs', describeHaltedCommit(resumed, context.targetFlags));
+  const updates = phases.find(({ operation }) => operation === 'update');
+  if (updates && !resumed?.rollout) await checkRollout(context, change.projectId, updates, options);
+  if (phases.length > 1) context.out.message(`This change has ${phases.length} phases: ${describePhases(phases)}.`);
+}
+
+/** False for a scheduled change, and for a change request without a rollout. */
+const startsNow = (options: ChangeOptions): boolean =>
+  options.at === undefined && (options.stages !== undefined || !opensChangeRequest(options));
+
+function requireNoBlockingError(
+  change: PlannedChange,
+  resumed: ChangeRequestDetails | undefined,
+  options: ChangeOptions,
+): void {
   // The rollouts of these change requests are no obstacle, because this run resumes or replaces them.
   const ownIds = [resumed?.id, ...(change.replacedIds ?? [])];
-  const startsNow = at === undefined && (stages !== undefined || !opensChangeRequest(options));
   for (const error of change.previews.flatMap(({ errors = [] }) => errors)) {
-    const isBlockedByOtherRollout = error.rolloutId !== undefined && startsNow && !ownIds.includes(error.rolloutId);
-    const lacksStages = error.keyword === 'stages-required' && !stages;
-    if (isBlockedByOtherRollout || lacksStages || emergency !== undefined) abortCommand('failed', errorMessage(error));
+    const isInOtherRollout = error.rolloutId !== undefined && !ownIds.includes(error.rolloutId);
+    const lacksStages = error.keyword === 'stages-required' && !options.stages;
+    if ((isInOtherRollout && startsNow(options)) || lacksStages || options.emergency !== undefined)
+      abortCommand('failed', errorMessage(error));
   }
-  if (!stages) return;
+}
+
+function requireWaitingBetween(phases: readonly Phase[], { detach, at }: ChangeOptions): void {
   if (phases.length > 1 && (detach || at !== undefined))
     abortCommand('failed', [
       `Nothing was changed: cg has to wait between these phases: ${describePhases(phases)}.`,
       `Remove ${detach ? '--detach' : '--at'}, or list only the keys of one phase.`,
     ]);
-  if (resumed?.rollout?.state === 'halted' && 'dryRun' in options)
-    abortCommand('differs', describeHaltedCommit(resumed, context.targetFlags));
-  const updates = phases.find(({ operation }) => operation === 'update');
-  if (updates && !resumed?.rollout) {
-    const body = {
-      keys: startsNow ? updates.keys : [],
-      ...(stages !== true && { stages }),
-      checks,
-      ignore,
-      requireWork,
-      unstaged,
-    };
-    const preview = await previewRollout(context, change.projectId, body);
-    // A real run prints the warnings when it reaches the rollout.
-    if ('dryRun' in options) printWarnings(context, preview);
-  }
-  if (phases.length > 1) context.out.message(`This change has ${phases.length} phases: ${describePhases(phases)}.`);
+}
+
+/** Fails if the server would not start the rollout of the updates. */
+async function checkRollout(
+  context: RolloutContext,
+  projectId: string,
+  updates: Phase,
+  options: ChangeOptions,
+): Promise<void> {
+  const { stages, check: checks, ignore, requireWork, unstaged } = options;
+  const body = {
+    keys: startsNow(options) ? updates.keys : [],
+    ...(stages !== true && { stages }),
+    checks,
+    ignore,
+    requireWork,
+    unstaged,
+  };
+  const preview = await previewRollout(context, projectId, body);
+  // A real run prints the warnings when it reaches the rollout.
+  if ('dryRun' in options) printWarnings(context, preview);
 }
 
 /** Finds the change request that an interrupted run has left for the first phase, with its approvals and progress. */
@@ -105,12 +131,19 @@ async function findResumable(
   const diffOf = (list: readonly Preview[]) => list.map(({ key, changes, schema }) => [key, changes, schema?.id]);
   for (const { id } of requested[0]?.affectedRequests ?? []) {
     const request = await api.get<ChangeRequestDetails>(`/v1/requests/${id}`);
-    const { actions, isBehind, rollout, publishAt, until, publishOnApproval } = request;
-    if (!actions.includes('edit') || isBehind || rollout?.state === 'halted') continue;
-    if (publishAt !== null || until !== null || (options.publishOnApproval && !publishOnApproval)) continue;
+    if (!canContinue(request, options)) continue;
     if (fitsFirstPhase(request) && isDeepStrictEqual(diffOf(request.items), diffOf(requested))) return request;
   }
   return undefined;
+}
+
+/** Whether the user can take over the change request, and it would be published as the options say. */
+function canContinue(request: ChangeRequestDetails, options: ChangeOptions): boolean {
+  const { actions, isBehind, rollout, publishAt, until, publishOnApproval } = request;
+  if (!actions.includes('edit') || isBehind || rollout?.state === 'halted') return false;
+  const isTimed = publishAt !== null || until !== null;
+  const lacksPublishOnApproval = options.publishOnApproval && !publishOnApproval;
+  return !isTimed && !lacksPublishOnApproval;
 }
 
 /** Publishes one phase after another. The JSON output is the rollout, or without updates the last change request. */

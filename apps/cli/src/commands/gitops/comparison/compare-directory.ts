@@ -70,11 +70,13 @@ interface ComparisonOptions extends ExpandOptions {
 }
 
 export async function compareDirectory(
-  { api, currentProject, out, risks, targetFlags }: Context,
+  context: Context,
   directory: string,
   allFiles: ReadonlyMap<string, LocalConfig>,
-  { keys, base, isDryRun, isRequest, asOf, expand }: ComparisonOptions,
+  options: ComparisonOptions,
 ): Promise<Comparison> {
+  const { api, currentProject, risks, targetFlags } = context;
+  const { keys, base, asOf, expand } = options;
   const project = await currentProject();
   const gitFailures: Finding[] = [];
   const onGitFailure = (reason: string): void => {
@@ -85,25 +87,11 @@ export async function compareDirectory(
   const git = gitOrError instanceof GitFolder ? gitOrError : undefined;
   const branch = (await git?.sourceId()) ?? '';
 
-  const readRecord = () => readPulledVersions(api, { directory, project, git, branch });
+  const checkout = { directory, project, git, branch };
   let baseline: Baseline;
-  if (base === undefined) {
-    const record = await readRecord();
-    const mergeBase = new PulledMergeBase(api, project, git, record, asOf !== undefined);
-    baseline = { mergeBase, pulledVersions: record, workingCopy: record };
-  } else {
-    if (!git) abortCommand('failed', `--base requires a git checkout, but ${gitOrError as string}`);
-    const onStaleCheckout = (reason: string): void =>
-      isDryRun ? out.message(reason) : abortCommand('differs', `Nothing was changed. ${reason}`);
-    // A change request for all keys replaces an earlier unpublished request, so it must cover those commits too.
-    const earlierRun =
-      isRequest && keys.length === 0 ? await findUnpublishedRequest(api, project, git, onStaleCheckout) : undefined;
-    const appliedCommits = new AppliedCommits(api, project, git, onStaleCheckout);
-    const commit = await resolveBaseCommit(git, earlierRun?.base ?? base);
-    const workingCopy = commit === git.head ? await readRecord() : undefined;
-    const mergeBase = await CommitMergeBase.read(git, commit, appliedCommits, new Map(workingCopy?.listAppliedEdits()));
-    baseline = { mergeBase, workingCopy, commitRange: { git, base: commit, earlierRun } };
-  }
+  if (base === undefined) baseline = await readPulledBaseline(context, checkout, options);
+  else if (git) baseline = await readCommitBaseline(context, { ...checkout, git }, base, options);
+  else abortCommand('failed', `--base requires a git checkout, but ${gitOrError as string}`);
 
   const query = { include: 'content', at: asOf };
   const allConfigs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, query);
@@ -147,6 +135,38 @@ export async function compareDirectory(
     git,
     gitFailures,
   };
+}
+
+type Checkout = Pick<Comparison, 'directory' | 'project' | 'git' | 'branch'>;
+
+async function readPulledBaseline(
+  { api }: Context,
+  checkout: Checkout,
+  { asOf }: ComparisonOptions,
+): Promise<Baseline> {
+  const record = await readPulledVersions(api, checkout);
+  const mergeBase = new PulledMergeBase(api, checkout.project, checkout.git, record, asOf !== undefined);
+  return { mergeBase, pulledVersions: record, workingCopy: record };
+}
+
+/** `base` is the value of --base. */
+async function readCommitBaseline(
+  { api, out }: Context,
+  checkout: Checkout & { readonly git: GitFolder },
+  base: string,
+  { keys, isDryRun, isRequest }: ComparisonOptions,
+): Promise<Baseline> {
+  const { project, git } = checkout;
+  const onStaleCheckout = (reason: string): void =>
+    isDryRun ? out.message(reason) : abortCommand('differs', `Nothing was changed. ${reason}`);
+  // A change request for all keys replaces an earlier unpublished request, so it must cover those commits too.
+  const earlierRun =
+    isRequest && keys.length === 0 ? await findUnpublishedRequest(api, project, git, onStaleCheckout) : undefined;
+  const appliedCommits = new AppliedCommits(api, project, git, onStaleCheckout);
+  const commit = await resolveBaseCommit(git, earlierRun?.base ?? base);
+  const workingCopy = commit === git.head ? await readPulledVersions(api, checkout) : undefined;
+  const mergeBase = await CommitMergeBase.read(git, commit, appliedCommits, new Map(workingCopy?.listAppliedEdits()));
+  return { mergeBase, workingCopy, commitRange: { git, base: commit, earlierRun } };
 }
 
 /** Converts values from .env and .properties files to the types that the schema expects. */

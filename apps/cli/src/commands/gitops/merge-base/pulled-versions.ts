@@ -50,7 +50,7 @@ interface RequestedEdit extends Pick<Sync, 'uncommitted'> {
 export type SentEdit = Omit<RequestedEdit, 'requestId' | 'branch'>;
 
 /** A version of a config that the directory has received or sent. */
-interface Sync {
+export interface Sync {
   readonly version: number;
   /** HEAD at that time, if known. */
   readonly commit?: string | undefined;

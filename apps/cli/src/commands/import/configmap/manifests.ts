@@ -105,12 +105,18 @@ function offsetOf(document: Document.Parsed, path: Path): number {
 function toManifest(kind: string, object: Fields, defaultNamespace: string, fail: Fail): Manifest {
   const metadata = isFields(object['metadata']) ? object['metadata'] : {};
   const [name, namespace] = [metadata['name'], metadata['namespace'] || defaultNamespace];
-  const entries = new Map<string, string | Buffer>();
   if (typeof namespace !== 'string' || !validName.test(namespace))
     return fail(['metadata', 'namespace'], 'metadata.namespace is not a valid name.');
-  if (kind !== 'ConfigMap') return { kind, namespace, name: typeof name === 'string' ? name : '(unnamed)', entries };
+  if (kind !== 'ConfigMap')
+    return { kind, namespace, name: typeof name === 'string' ? name : '(unnamed)', entries: new Map() };
   if (typeof name !== 'string' || name === '' || name.includes('/'))
     return fail(['metadata', 'name'], 'A ConfigMap needs a valid metadata.name.');
+  return { kind, namespace, name, entries: readEntries(name, object, fail) };
+}
+
+/** Returns the strings in `data` of the ConfigMap `name`, and the decoded bytes in its `binaryData`. */
+function readEntries(name: string, object: Fields, fail: Fail): Manifest['entries'] {
+  const entries = new Map<string, string | Buffer>();
   for (const section of ['data', 'binaryData']) {
     const fields = object[section] ?? {};
     if (!isFields(fields)) return fail([section], `${section} of ${name} must map names to strings.`);
@@ -129,5 +135,5 @@ function toManifest(kind: string, object: Fields, defaultNamespace: string, fail
       entries.set(entry, section === 'data' ? text : (decodeBase64(text) ?? reject('is not Base64.')));
     }
   }
-  return { kind, namespace, name, entries };
+  return entries;
 }

@@ -6,6 +6,9 @@
 // - A shared document comes from an `application` file, which every application gets.
 // - In Spring, a later document overrides an earlier one. Configs rank by their keys instead, so wherever the two orders
 //   differ, a property is removed from a config or copied into one.
+//
+// For example, shop.yml sets `port` in a document for dev, and again in a later document that always applies. Spring
+// uses the later value, but the config for dev would rank higher, so `port` is removed from that config.
 import { isSameJsonValue } from '@config-guardian/values';
 import { profileDocumentKey } from '@config-guardian/protocols';
 import type { ImportNote } from '../import-result';
@@ -40,18 +43,28 @@ export function mergeDocuments(
   notes: ImportNote[],
 ): MergeResult {
   const supported = documents.filter(({ activation }) => activation.unsupported === undefined);
-  const files = [...owners].map(([fileKey, { profile }]) => {
-    const sharedKey = profile === undefined ? 'application' : `application-${profile}`;
-    const loaded = supported.filter((document) => [fileKey, sharedKey].includes(document.fileKey));
-    const file = new MergedFile(fileKey, loaded, notes);
-    for (const document of (profile ?? 'default') === 'default' ? rankAsBoot(loaded) : loaded) {
-      if (document.fileKey === fileKey) file.add(document);
-      else file.yieldTo(document);
-    }
-    if (profile === undefined) file.keepIncludedProfiles();
-    return file;
-  });
+  const files = [...owners].map(([fileKey, owner]) => mergeFile(fileKey, owner, supported, notes));
   return { configs: files.flatMap((file) => file.configs()), conflicts: files.flatMap((file) => file.conflicts()) };
+}
+
+/** Goes through the file's documents and the shared ones of the same profile, from the lowest rank to the highest. */
+function mergeFile(
+  fileKey: string,
+  { profile }: FileOwner,
+  documents: readonly SpringDocument[],
+  notes: ImportNote[],
+): MergedFile {
+  const isProfileFile = profile !== undefined;
+  const sharedKey = isProfileFile ? `application-${profile}` : 'application';
+  const loaded = documents.filter((document) => [fileKey, sharedKey].includes(document.fileKey));
+  const isInFirstRequest = !isProfileFile || profile === 'default';
+  const file = new MergedFile(fileKey, loaded, notes);
+  for (const document of isInFirstRequest ? rankAsBoot(loaded) : loaded) {
+    if (document.fileKey === fileKey) file.add(document);
+    else file.yieldTo(document);
+  }
+  if (!isProfileFile) file.keepIncludedProfiles();
+  return file;
 }
 
 /**
@@ -61,17 +74,21 @@ export function mergeDocuments(
 function rankAsBoot(documents: readonly SpringDocument[]): readonly SpringDocument[] {
   const isAddedLater = ({ activation: { profiles } }: SpringDocument): boolean =>
     profiles.length > 0 && !profiles.includes('default');
+  const isKeptForEveryProfile = ({ file, activation }: SpringDocument): boolean =>
+    file.location.profile === 'default' && activation.signature.trim() === '';
   return documents
-    .map((each) =>
-      each.file.location.profile === 'default' && each.activation.signature.trim() === ''
-        ? { ...each, activation: { ...each.activation, profiles: [] } }
-        : each,
-    )
+    .map((each) => (isKeptForEveryProfile(each) ? { ...each, activation: { ...each.activation, profiles: [] } } : each))
     .sort((a, b) => Number(isAddedLater(a)) - Number(isAddedLater(b)));
 }
 
+/** Stands in for the profile of the config that is always served. */
+const noProfile = undefined;
+
+const appliesAlways = ({ activation }: SpringDocument): boolean => activation.profiles.length === 0;
+
 /** The configs of one file key: the one that is always served, and one for each profile. */
 class MergedFile {
+  /** By profile, or `noProfile`. */
   readonly #configs = new Map<string | undefined, MergedConfig>();
   readonly #conflicts = new Map<string, ProfileConflict>();
   /** The shared documents so far that apply to the profile `default`, and possibly to others. */
@@ -94,12 +111,34 @@ class MergedFile {
 
   /** Adds a document that overrides all earlier ones. */
   add(document: SpringDocument): void {
-    const { profiles } = document.activation;
+    if (appliesAlways(document)) this.#addForAllProfiles(document);
+    else this.#addForItsProfiles(document);
+  }
+
+  /**
+   * Lets a shared document from a later search path win, although its config ranks below those of this file. If it
+   * always applies, this file loses the properties that it overrides. Otherwise they must stay for the other profiles,
+   * so the shared values are copied into this file's configs for the document's profiles.
+   */
+  yieldTo(shared: SpringDocument): void {
+    if (appliesAlways(shared)) return this.#removeOverridden(shared, this.configs());
+    if (shared.activation.profiles.includes('default')) this.#sharedForDefault.push(shared);
+    this.#addForItsProfiles(partOverriding(shared, this.#namesBelow(shared)));
+  }
+
+  keepIncludedProfiles(): void {
+    const properties = this.#configs.get(noProfile)?.properties;
+    if (!properties) return;
+    const firstOwnPosition = this.loaded.findIndex(({ fileKey }) => fileKey === this.fileKey);
+    mergeIncludes(properties, this.loaded.slice(firstOwnPosition));
+    leaveDefaultToClient(this.fileKey, properties, this.notes);
+  }
+
+  #addForAllProfiles(document: SpringDocument): void {
     // A profile's config ranks above the file's, so it must lose what a later document overrides.
-    if (profiles.length === 0) this.#remove(document, (config) => config.profile !== undefined);
-    for (const profile of profiles.length === 0 ? [undefined] : profiles) this.#merge(profile, document);
-    this.#findConflicts(document);
-    if (profiles.length > 0) return;
+    const profileConfigs = this.configs().filter(({ profile }) => profile !== noProfile);
+    this.#removeOverridden(document, profileConfigs);
+    this.#merge(noProfile, document);
     // A shared document for `default, dev` ranks below this one, but Spring Boot ranks its config for dev higher. The
     // properties that must still win are therefore copied into this file's config for dev.
     for (const { activation, properties } of this.#sharedForDefault)
@@ -107,29 +146,19 @@ class MergedFile {
         this.#merge(profile, partOverriding(document, [...properties.keys()]));
   }
 
-  /** Lets a shared document from a later search path win, although its config ranks below those of this file. */
-  yieldTo(shared: SpringDocument): void {
-    const { profiles } = shared.activation;
-    if (profiles.length === 0) return this.#remove(shared, () => true);
-    if (profiles.includes('default')) this.#sharedForDefault.push(shared);
-    const part = partOverriding(shared, this.#namesBelow(shared));
-    for (const profile of profiles) this.#merge(profile, part);
-    this.#findConflicts(part);
-  }
-
-  keepIncludedProfiles(): void {
-    const properties = this.#configs.get(undefined)?.properties;
-    if (!properties) return;
-    mergeIncludes(properties, this.loaded.slice(this.loaded.findIndex(({ fileKey }) => fileKey === this.fileKey)));
-    leaveDefaultToClient(this.fileKey, properties, this.notes);
+  #addForItsProfiles(document: SpringDocument): void {
+    for (const profile of document.activation.profiles) this.#merge(profile, document);
+    this.#recordConflicts(document);
   }
 
   /** Returns the properties that a shared profile document can override only from a config of this file. */
   #namesBelow(shared: SpringDocument): readonly string[] {
     const earlierFiles = new Set(this.loaded.slice(0, this.loaded.indexOf(shared)).map(({ file }) => file));
-    const merged = this.configs().flatMap(({ profile = 'default', properties }) =>
-      [...properties].filter(([, { file }]) => profile !== 'default' || earlierFiles.has(file)),
-    );
+    const merged = this.configs().flatMap(({ profile, properties }) => {
+      // `rankAsBoot` moves the documents of these configs to the front, even those that the server loads after `shared`.
+      const mayHaveLaterFiles = profile === noProfile || profile === 'default';
+      return [...properties].filter(([, { file }]) => !mayHaveLaterFiles || earlierFiles.has(file));
+    });
     const inOtherFolders = this.loaded
       .filter((document) => document.fileKey === this.fileKey && areRankedByRequest(document, shared))
       .flatMap(({ properties }) => [...properties]);
@@ -139,7 +168,7 @@ class MergedFile {
   #merge(profile: string | undefined, document: SpringDocument): void {
     if (document.properties.size === 0) return;
     const { fileKey } = this;
-    const key = profile === undefined ? fileKey : profileDocumentKey(fileKey, profile);
+    const key = profile === noProfile ? fileKey : profileDocumentKey(fileKey, profile);
     const config: MergedConfig = this.#configs.get(profile) ?? {
       key,
       fileKey,
@@ -153,8 +182,8 @@ class MergedFile {
     config.documents.push(document);
   }
 
-  #remove(document: SpringDocument, isAffected: (config: MergedConfig) => boolean): void {
-    for (const config of this.configs().filter(isAffected)) {
+  #removeOverridden(document: SpringDocument, configs: readonly MergedConfig[]): void {
+    for (const config of configs) {
       this.#reportOverrides(config, document);
       this.#warnAboutSpellings(config, document, removeOverridden(config.properties, document.properties));
     }
@@ -181,20 +210,30 @@ class MergedFile {
       });
   }
 
-  #findConflicts(document: SpringDocument): void {
-    const { activation } = document;
+  /**
+   * Records the profiles whose values this document overrides. If a document for dev sets `port` and a later one for eu
+   * does too, Spring uses eu's value for both `dev,eu` and `eu,dev`. Configs rank in the order of the request instead.
+   */
+  #recordConflicts(document: SpringDocument): void {
+    const { profiles } = document.activation;
+    const winners = profiles.filter((profile) => profile !== 'default');
     for (const config of this.configs()) {
       const { profile: loser } = config;
-      if (loser === undefined || loser === 'default' || activation.profiles.includes(loser)) continue;
-      const hasConflict = overriddenNames(config, document).some((name) => {
-        const [earlier, later] = [config.properties.get(name), document.properties.get(name)];
-        if (!earlier || areRankedByRequest(earlier, document)) return false;
-        return !later || !isSameJsonValue(earlier.value, later.value);
-      });
-      for (const winner of hasConflict ? activation.profiles : [])
-        if (winner !== 'default') this.#conflicts.set(`${loser},${winner}`, { fileKey: this.fileKey, winner, loser });
+      if (loser === noProfile || loser === 'default' || profiles.includes(loser)) continue;
+      if (!overridesInAnyOrder(document, config)) continue;
+      for (const winner of winners) this.#conflicts.set(`${loser},${winner}`, { fileKey: this.fileKey, winner, loser });
     }
   }
+}
+
+/** Whether the document changes a value of the config, whatever the order of the requested profiles. */
+function overridesInAnyOrder(document: SpringDocument, config: MergedConfig): boolean {
+  return overriddenNames(config, document).some((name) => {
+    const earlier = config.properties.get(name);
+    if (!earlier || areRankedByRequest(earlier, document)) return false;
+    const later = document.properties.get(name);
+    return !later || !isSameJsonValue(earlier.value, later.value);
+  });
 }
 
 /** The folders of profiles rank in the order of the request, as config keys do. */
