@@ -426,7 +426,7 @@ class Agent {
     const hasPorts = this.settings.port ?? this.settings.consul;
     if (hasChangedFiles || (hasNewValues && hasPorts)) this.#service?.markOutdated();
     const reloadsWithoutFileChange =
-      this.#reloadsAfterEveryChange || (this.settings.restart && this.#service?.isOutdated());
+      this.#reloadsAfterEveryChange || (this.settings.restart && this.#service?.needsRestart());
     if (hasChangedFiles || (hasNewValues && reloadsWithoutFileChange)) this.#reloads.schedule();
   }
 
@@ -509,7 +509,7 @@ class Agent {
         this.#projects.failures.onCrash();
         this.#projects.rejectCandidates(reason, this.#triedCandidates);
       },
-      outlivesExit: (startedAt) => this.#retries !== undefined && !this.#health?.wasGoodAfter(startedAt),
+      isFailedStart: (startedAt) => this.#retries !== undefined && !this.#health?.wasGoodAfter(startedAt),
       onFailedStart: (reason, exitCode) => {
         this.#turns?.onFailedStart(exitCode);
         this.#projects.failures.onFailedStart();

@@ -25,11 +25,13 @@ interface Instance {
   readonly exitCode: Promise<number>;
   /** Whether a file, or a config that the agent serves over HTTP, has changed since this instance started. */
   hasStaleValues: boolean;
-  /** Set once a restart has begun to stop this instance, so that its exit does not stop the agent. */
-  isReplaced: boolean;
-  /** Set if the command has exited during its start, and the agent stays up to start it again. */
-  hasFailedStart: boolean;
-  /** Set once a failed start has no process left. Its process IDs may then be reused, so nothing must be signaled. */
+  /**
+   * - `running`: the agent exits when the command does.
+   * - `replaced`: a restart has begun to stop the command. It stays in this phase if the restart cannot finish.
+   * - `held-down`: the command has exited during its start, and the agent stays up to start it again.
+   */
+  phase: 'running' | 'replaced' | 'held-down';
+  /** Set once a held-down instance has no process left. Its process IDs may then be reused, so nothing must be signaled. */
   isGone: boolean;
   /** Whether one of its processes needed SIGKILL. */
   wasKilled: boolean;
@@ -45,22 +47,24 @@ export interface ServiceListener {
   onReplacing(): void;
   /** Called when the command fails without having been asked to stop. */
   onCrash(reason: string, exitCode: number): void;
-  /** Whether an exit of the command that was started at this time is a failed start, which the agent outlives. */
-  outlivesExit(startedAt: number): boolean;
+  /** Whether an exit of the command that was started at this time is a failed start, which holds the service down. */
+  isFailedStart(startedAt: number): boolean;
   /** Called in place of `onCrash` for such an exit, whatever its code. */
   onFailedStart(reason: string, exitCode: number): void;
 }
 
 /**
  * Runs and restarts the service, which is the command after `--`. The agent exits when the service exits, except
- * during a restart, or if the listener makes it outlive a failed start.
+ * during a restart or after a failed start. The service is then held down until the agent starts it again.
  */
 export class Service implements ReloadAction {
   /** Resolves with the agent's exit code when no process of the service is left. */
   readonly ended: Promise<number>;
   #resolveEnded: (code: number) => void = () => undefined;
   #instance: Instance | undefined;
+  /** Set once the agent is shutting down, because of a stop signal or the command's exit. Nothing starts afterwards. */
   #isEnding = false;
+  /** The signal that has caused the shutdown, if any. */
   #stopSignal: NodeJS.Signals | undefined;
   readonly #name: string;
 
@@ -90,13 +94,12 @@ export class Service implements ReloadAction {
 
   /** Whether the last start has failed, and the service waits for the next one. */
   get isHeldDown(): boolean {
-    return this.#instance?.hasFailedStart === true && !this.#isEnding;
+    return this.#instance?.phase === 'held-down' && !this.#isEnding;
   }
 
   /** Whether the command has been started, and has neither exited nor been asked to. */
   get isRunning(): boolean {
-    const instance = this.#instance;
-    return instance !== undefined && !instance.isReplaced && !instance.hasFailedStart && !this.#isEnding;
+    return this.#instance?.phase === 'running' && !this.#isEnding;
   }
 
   /** The `performance.now()` time of the last start. */
@@ -117,22 +120,23 @@ export class Service implements ReloadAction {
     if (this.#instance && !this.isHeldDown) this.#instance.hasStaleValues = false;
   }
 
-  /** Whether the values have changed since the service was started. */
-  isOutdated(): boolean {
+  /** Whether `run` has work to do: the values have changed since the last start, or a restart is unfinished. */
+  needsRestart(): boolean {
     if (!this.#instance) return false;
-    return this.hasOutdatedVariables() || this.#instance.hasStaleValues || this.#instance.isReplaced;
+    return this.hasOutdatedVariables() || this.#instance.hasStaleValues || this.#instance.phase === 'replaced';
   }
 
-  /** Whether a new start would get other, valid values. Unlike `isOutdated`, it is false after a start. */
+  /** Whether a held-down service is worth starting early, because it would get other, valid values. */
   hasNewValues(): boolean {
-    return this.#hasOtherValues() && this.findProblemWithNewValues() === undefined;
+    return this.#haveValuesChanged() && this.findProblemWithNewValues() === undefined;
   }
 
   /** Returns why a restart would reject the values that have changed since the last start. */
   findProblemWithNewValues(): string | undefined {
-    return this.#hasOtherValues() ? this.#validate(this.getVariables()) : undefined;
+    return this.#haveValuesChanged() ? this.#validate(this.getVariables()) : undefined;
   }
 
+  /** Ignores files and ports. A field with a NUL character cannot become a variable, so it counts as a difference. */
   hasOutdatedVariables(): boolean {
     if (!this.#instance) return false;
     const { variables, fieldsWithNul } = this.getVariables();
@@ -160,8 +164,7 @@ export class Service implements ReloadAction {
       exitCode,
       startedAt: performance.now(),
       hasStaleValues: false,
-      isReplaced: false,
-      hasFailedStart: false,
+      phase: 'running',
       isGone: false,
       wasKilled: false,
     };
@@ -169,8 +172,8 @@ export class Service implements ReloadAction {
     this.listener?.onStarted();
     this.log.info(`Started ${this.#name}${pid === undefined ? '' : ` (${pid})`}.`, { pid });
     void exitCode.then((code) => {
-      if (instance.isReplaced || this.#isEnding) return;
-      if (wasExecuted && this.listener?.outlivesExit(instance.startedAt)) this.#holdDown(instance, code);
+      if (instance.phase === 'replaced' || this.#isEnding) return;
+      if (wasExecuted && this.listener?.isFailedStart(instance.startedAt)) this.#holdDown(instance, code);
       else void this.#finish(instance);
     });
   }
@@ -178,7 +181,7 @@ export class Service implements ReloadAction {
   /** Stops the processes that a failed start has left running. Resolves with whether all have exited. */
   async stopLeftovers(): Promise<boolean> {
     const instance = this.#instance;
-    if (!instance?.hasFailedStart) return true;
+    if (instance?.phase !== 'held-down') return true;
     const survivors = await this.#stop(instance);
     if (survivors.length > 0) return false;
     instance.isGone = true;
@@ -190,26 +193,32 @@ export class Service implements ReloadAction {
   forwardSignal(signal: NodeJS.Signals): void {
     const instance = this.#instance;
     if (!instance) return;
-    if (!instance.isReplaced && !instance.hasFailedStart) instance.tree.forward(signal);
-    if (!isStopSignal(signal) || this.#stopSignal) return;
+    if (instance.phase === 'running') instance.tree.forward(signal);
+    if (isStopSignal(signal) && !this.#stopSignal) this.#beginShutdown(instance, signal);
+  }
+
+  #beginShutdown(instance: Instance, signal: NodeJS.Signals): void {
     this.#stopSignal = signal;
-    if (instance.hasFailedStart) return void this.#finishHeldDown(signal);
+    if (instance.phase === 'held-down') return void this.#finishHeldDown(signal);
     this.log.info(`${signal}: waiting for ${this.#name} to exit.`);
     // By default, the service manager decides how long a graceful shutdown may take.
-    if (this.stopTimeoutMs !== undefined || instance.isReplaced) void this.#stop(instance);
+    if (this.stopTimeoutMs !== undefined || instance.phase === 'replaced') void this.#stop(instance);
     void this.#finish(instance);
   }
 
-  /** Restarts the service with the current values. If they cannot be passed to it, rejects before stopping anything. */
+  /**
+   * The reload action: restarts the service with the current values, and resolves with the message to log. If the
+   * values cannot be passed to the service, rejects before stopping anything.
+   */
   async run(): Promise<string> {
     const instance = this.#instance;
     if (this.#isEnding) return `${this.#name} has exited.`;
     if (this.isHeldDown) return `${this.#name} is down, and gets the current values at its next start.`;
-    if (!instance || !this.isOutdated()) return `${this.#name} has the current values, so it needs no restart.`;
+    if (!instance || !this.needsRestart()) return `${this.#name} has the current values, so it needs no restart.`;
     const validatedVariables = this.getVariables();
     const problem = this.#validate(validatedVariables);
     if (problem !== undefined) throw new Error(`${this.#name} keeps running with its current values. ${problem}`);
-    instance.isReplaced = true;
+    instance.phase = 'replaced';
     this.listener?.onReplacing();
     const survivors = await this.#stop(instance);
     if (survivors.length > 0) throw new Error(`${this.#name} is not restarted while its old processes are running.`);
@@ -222,7 +231,8 @@ export class Service implements ReloadAction {
     return `Restarted ${this.#name}.`;
   }
 
-  #hasOtherValues(): boolean {
+  /** Whether the variables, files or served configs differ from those of the last start. They may be invalid. */
+  #haveValuesChanged(): boolean {
     const instance = this.#instance;
     if (!instance) return false;
     return instance.hasStaleValues || !isDeepStrictEqual(this.getVariables().variables, instance.variables);
@@ -238,7 +248,7 @@ export class Service implements ReloadAction {
 
   /** Records a failed start. The agent keeps running, and the service stays down until `start` is called again. */
   #holdDown(instance: Instance, code: number): void {
-    instance.hasFailedStart = true;
+    instance.phase = 'held-down';
     const reason = `${this.#name} exited with code ${code}.`;
     this.log.info(reason, { exitCode: code });
     this.listener?.onFailedStart(reason, code);
@@ -284,10 +294,11 @@ export class Service implements ReloadAction {
       instance.wasKilled = true;
       this.log.warn(`${this.#name} did not exit within ${timeoutMs / 1_000} s. Sending SIGKILL to its processes.`);
     };
-    return (instance.stopping ??= instance.tree.stop({ timeoutMs, sparesDaemons, onTimeout }).then((survivors) => {
+    instance.stopping ??= instance.tree.stop({ timeoutMs, sparesDaemons, onTimeout }).then((survivors) => {
       instance.stopping = undefined;
       if (survivors.length > 0) this.log.warn(`Cannot kill these processes of ${this.#name}: ${survivors.join(', ')}.`);
       return survivors;
-    }));
+    });
+    return instance.stopping;
   }
 }

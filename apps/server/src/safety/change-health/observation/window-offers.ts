@@ -4,6 +4,9 @@
 // places.rules.ts assigns. A stream's `follower` describes its client and the configs that it subscribes to (follows),
 // and its `grant` is its API key.
 //
+// A probe asks one stream to report for a few seconds while no window needs it. That tells users, before they make a
+// change, whether an app counts its requests and which configs it reads. Clients see a probe as a short window.
+//
 // There are three clocks, all in milliseconds:
 // - The times of windows and changes are on the leader's clock, since the epoch.
 // - `consensus.now` is this node's equivalent. It can differ from the leader's by `#leaderClockOffsetMs`.
@@ -44,9 +47,8 @@ interface Offer {
   readonly turnApps: readonly string[];
 }
 
-/** A short window that judges nothing. */
 interface Probe {
-  /** Reports repeat it as their `change`. */
+  /** It is sent in place of a change's log index, which reports repeat. So it tells which probe a report is for. */
   readonly id: number;
   readonly keys: readonly string[];
 }
@@ -62,8 +64,9 @@ interface Audience {
 /** New changes are offered at this interval, however many there are. A recorded window is offered immediately. */
 const refreshIntervalMs = 1_000;
 /**
- * Estimates the reporters of rollouts. At its limits, an app has one control for every two holders that report. Early
- * stages have more controls than that.
+ * Rollouts and windows share one limit of reports, so running rollouts leave fewer places. This estimates a rollout's
+ * reporters from its instances with the change (holders): one instance without it reports for every two of those, and
+ * more in early stages.
  */
 const reportersPerHolder = 1.5;
 
@@ -72,13 +75,15 @@ export const probeWindowId = 0;
 export const probeMs = 3_000;
 const countingProbe: Probe = { id: 1, keys: [] };
 
-/** A client may take one `reportMs` to report for a window that it has had before. */
+/** All probes have one window ID, and a client may take a whole interval to report for a window that it knows. */
+const probeReportMs = 500;
+
 const toProbeWindow = ({ id, keys }: Probe, { follower }: HealthStream): HealthEventDto['window'] => ({
   id: probeWindowId,
   ageMs: 0,
   change: { index: id, ageMs: 0 },
   keys: keys.filter((key) => follower.keys?.has(key) ?? true),
-  reportMs: 500,
+  reportMs: probeReportMs,
   counters: counterPeriods,
 });
 
@@ -170,11 +175,10 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     const timer = setTimeout(() => {
       this.#probes.delete(stream);
       // A real window may have replaced the probe.
-      if (!this.#reporters.has(stream)) this.#send(stream, undefined);
+      if (!this.#reporters.has(stream)) this.#stopReporting(stream);
     }, probeMs).unref();
     this.#probes.set(stream, { id: probe.id, timer });
-    const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
-    connection?.sendHealth(() => toFrame({ window: toProbeWindow(probe, stream), ...features }));
+    this.#send(stream, () => ({ window: toProbeWindow(probe, stream), ...features }));
   }
 
   /** Returns the milliseconds since a time on the leader's clock. */
@@ -210,9 +214,9 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     audience.offer ??= this.#buildOffer(grant.projectId);
     this.processes.attach(stream);
     const { offer } = audience;
-    const hasPlace = offer !== undefined && this.#hasRoomFor(stream, offer);
     // Every stream gets an event, even if change health is turned off, because it carries the `accepts*` flags.
-    this.#send(stream, hasPlace ? offer : undefined);
+    if (offer && this.#hasRoomFor(stream, offer)) this.#sendOffer(stream, offer);
+    else this.#stopReporting(stream);
     return () => {
       audience.streams.delete(stream);
       audience.selected = undefined;
@@ -237,14 +241,18 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     this.#earlyRefresh = undefined;
     if (this.#audiences.size === 0) return;
     this.#updateLimits();
-    const selections = Array.from(this.#audiences, ([projectId, audience]) => this.#select(projectId, audience));
+    const selections = Array.from(this.#audiences, ([projectId, audience]) => {
+      const offer = this.#updateOffer(projectId, audience);
+      return offer ? this.#selectionOf(projectId, audience, offer) : [];
+    });
     // Interleaving gives each project a fair share if there are too few places.
     const withPlace = new Set(interleave(selections).slice(0, this.#limits.total));
     for (const stream of new Set([...withPlace, ...this.#reporters.keys()])) {
       const offer = withPlace.has(stream) ? this.#audiences.get(stream.grant.projectId)?.offer : undefined;
-      if (needsEvent(offer, this.#reporters.get(stream), stream)) this.#send(stream, offer);
-      // The new offer has nothing new for this stream. It is recorded as known, so that it is not examined again.
-      else if (offer) this.#reporters.set(stream, offer);
+      if (!offer) this.#stopReporting(stream);
+      else if (isNewsFor(stream, offer, this.#reporters.get(stream))) this.#sendOffer(stream, offer);
+      // The offer is recorded as known, so that it is not examined again.
+      else this.#reporters.set(stream, offer);
     }
   }
 
@@ -257,20 +265,25 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     this.#limits = limits;
   }
 
-  /** Updates the project's offer, and returns the streams that should get it. */
-  #select(projectId: string, audience: Audience): readonly HealthStream[] {
+  /** Builds the project's current offer, and returns it. There is none while no window is open. */
+  #updateOffer(projectId: string, audience: Audience): Offer | undefined {
     const previous = audience.offer;
     const offer = this.#buildOffer(projectId, previous);
-    const hasGrown =
+    const affectsOtherStreams =
       offer !== undefined &&
       (addedKeysOf(offer.keys, previous).length > 0 || offer.turnApps.length !== previous?.turnApps.length);
+    if (affectsOtherStreams) audience.selected = undefined;
+    // Otherwise, the audience keeps the previous object, whose identity tells `isNewsFor` that nothing has changed.
     const hasOtherWindowOrChange = offer?.id !== previous?.id || offer?.change.index !== previous?.change.index;
-    // An unchanged offer keeps its identity, which `needsEvent` compares.
-    if (hasGrown || hasOtherWindowOrChange) audience.offer = offer;
-    if (!offer) return [];
-    if (!audience.selected || hasGrown) {
-      const followers = [...audience.streams.keys()].filter((stream) => isAffected(stream, offer));
-      audience.selected = this.#selectReporters(projectId, followers, offer);
+    if (affectsOtherStreams || hasOtherWindowOrChange) audience.offer = offer;
+    return offer;
+  }
+
+  /** Returns the streams that should get the offer. The result is cached until the streams, limits or turns change. */
+  #selectionOf(projectId: string, audience: Audience, offer: Offer): readonly HealthStream[] {
+    if (!audience.selected) {
+      const affected = [...audience.streams.keys()].filter((stream) => isAffected(stream, offer));
+      audience.selected = this.#selectReporters(projectId, affected, offer);
     }
     return audience.selected;
   }
@@ -291,18 +304,27 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     };
   }
 
-  /** Without an offer, the event tells the client to stop reporting. */
-  #send(stream: HealthStream, offer: Offer | undefined): void {
-    if (offer) this.#reporters.set(stream, offer);
-    else this.#reporters.delete(stream);
-    // A reporter keeps the time at which it first got its place.
-    stream.placedAt = offer ? (stream.placedAt ?? this.registry.now) : null;
-    const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
-    connection?.sendHealth(() => toFrame(this.#toEvent(stream, offer)));
+  /** Gives the stream a place, unless it has one, and sends it the offer. */
+  #sendOffer(stream: HealthStream, offer: Offer): void {
+    this.#reporters.set(stream, offer);
+    stream.placedAt ??= this.registry.now;
+    this.#send(stream, () => this.#toEvent(stream, offer));
   }
 
-  #toEvent({ follower }: HealthStream, offer: Offer | undefined): HealthEventDto {
-    if (!offer) return { window: null, ...features };
+  /** Frees the stream's place, if it has one, and tells the client not to report. */
+  #stopReporting(stream: HealthStream): void {
+    this.#reporters.delete(stream);
+    stream.placedAt = null;
+    this.#send(stream, () => ({ window: null, ...features }));
+  }
+
+  /** The event is built when it is written, because it contains ages. */
+  #send(stream: HealthStream, buildEvent: () => HealthEventDto): void {
+    const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
+    connection?.sendHealth(() => toFrame(buildEvent()));
+  }
+
+  #toEvent({ follower }: HealthStream, offer: Offer): HealthEventDto {
     return {
       window: {
         id: offer.id,
@@ -326,10 +348,10 @@ function addedKeysOf(keys: readonly string[], previous: Offer | undefined): read
   return keys.filter((key) => !known.has(key));
 }
 
-/** A stream needs an event to stop reporting, for a new window, and for a change of a config that it follows. */
-function needsEvent(offer: Offer | undefined, known: Offer | undefined, { follower }: HealthStream): boolean {
+/** A stream needs an event for a new window, and for a change of a config that it follows. */
+function isNewsFor({ follower }: HealthStream, offer: Offer, known: Offer | undefined): boolean {
   if (offer === known) return false;
-  return !offer || offer.id !== known?.id || follows(follower, offer.newKeys);
+  return offer.id !== known?.id || follows(follower, offer.newKeys);
 }
 
 /** Reports repeat the offered keys, so this keeps only as many as fit into one. */

@@ -3,7 +3,9 @@
 // a publication there are no controls, and every reporter is a holder. window.rules.ts defines the other terms.
 //
 // The input is an `AppContext` (app-context.rules.ts) with `WatchedProcess`es (evidence.rules.ts). A process is placed
-// when a node makes it a reporter, so `placedAt` is null for all others. Times are on the leader's clock.
+// when a node makes it a reporter, so `placedAt` is null for all others. A config is pending in a process that has
+// to restart to use it (`unreadKeys`). A goodbye is the report that a client sends when it exits (`hasLeft`).
+// Times are on the leader's clock.
 import { loadAt } from '../../judging/agents.rules';
 import { restartedGroup } from '../../judging/groups.rules';
 import { earlyLossMs, replacementMs } from '../../judging/losses.rules';
@@ -17,24 +19,32 @@ import { isInRollout } from './rollout-holders.rules';
 import { type AppProcess, hasChange, valuesOf } from './running-values.rules';
 import { type HealthWindow, type NotedChange, reportMs, watchMs } from './window.rules';
 
-/** A service that its agent stops may send no goodbye. An agent sends one even if its service has crashed. */
-export const hasLeftCleanly = ({ hasLeft, wasStopped, loads, failures }: WatchedProcess): boolean =>
-  Boolean(wasStopped && loads) || (hasLeft && !failures.some(({ kind }) => kind === 'crash'));
+/** Returns whether the process has ended without a crash. */
+export function hasLeftCleanly({ hasLeft, wasStopped, loads, failures }: WatchedProcess): boolean {
+  // Only a process with an agent has `loads`. If that agent has stopped the service, the service may send no goodbye.
+  const wasStoppedByAgent = Boolean(wasStopped && loads);
+  // An agent sends a goodbye even if its service has crashed.
+  const hasReportedCrash = failures.some(({ kind }) => kind === 'crash');
+  return wasStoppedByAgent || (hasLeft && !hasReportedCrash);
+}
 
-/** Returns the last sign of life. A reporter must send reports, whereas other processes need only be connected. */
-function heardAtOf({ report, placedAt, lastSeenAt }: WatchedProcess, window: HealthWindow): number {
+/** A reporter is alive only while it sends reports. Other processes need only be connected (`lastSeenAt`). */
+function lastSignOfLifeAt({ report, placedAt, lastSeenAt }: WatchedProcess, window: HealthWindow): number {
   if (placedAt === null) return lastSeenAt;
   // Its silence counts from its last report, but not from before it was asked to report for this window.
   const askedAt = Math.max(placedAt, window.startedAt);
-  return Math.min(lastSeenAt, Math.max(askedAt, report?.at ?? askedAt));
+  const silentSince = report ? Math.max(askedAt, report.at) : askedAt;
+  return Math.min(lastSeenAt, silentSince);
 }
 
 /**
- * Returns the latest time at which a process can still have worked. A hung process stays connected, so that is at most
- * the time at which its next report was due.
+ * Returns the latest time at which a process can still have worked. Suppose that it reports at 0:10, hangs, and stays
+ * connected until 0:40. It has then worked at most until its next report was due, one `reportMs` after 0:10.
  */
-export const workedUntil = (process: WatchedProcess, window: HealthWindow): number =>
-  Math.min(process.lastSeenAt, heardAtOf(process, window) + reportMs) + clockToleranceMs;
+export function workedUntil(process: WatchedProcess, window: HealthWindow): number {
+  const nextReportDueAt = lastSignOfLifeAt(process, window) + reportMs;
+  return Math.min(process.lastSeenAt, nextReportDueAt) + clockToleranceMs;
+}
 
 /** Nodes choose their reporters within this time of the opening of a window, or of the start of a process. */
 const placementMs = 2_000;
@@ -60,20 +70,34 @@ function groupOf(process: AppProcess, { restarts }: AppContext): string {
   return hasRestarted ? restartedGroup : process.group;
 }
 
-function toObserved(process: AppProcess, context: AppContext): ObservedProcess {
-  const { window } = context;
-  const { app, instance, client, pool, startedAt, lastSeenAt, isConnected, wasStopped, placedAt } = process;
-  const until = workedUntil(process, window);
-  // The shared rules take `roleSince` as the time at which it got the change, and blame a crash that follows soon.
-  const changedAt = findLastChange(process, context, until)?.at ?? window.startedAt;
-  const roleSince = Math.max(startedAt, changedAt, loadAt(process, until)?.at ?? startedAt);
+/** Returns when the process last got new values: at its start, with a change, or with its agent's latest reload. */
+function findValuesReceivedAt(process: AppProcess, context: AppContext, until: number): number {
+  const changedAt = findLastChange(process, context, until)?.at ?? context.window.startedAt;
+  const reloadedAt = loadAt(process, until)?.at ?? process.startedAt;
+  return Math.max(process.startedAt, changedAt, reloadedAt);
+}
 
+/** Returns whether a crash or the silence of this process can be evidence against a change. */
+function isJudged(process: AppProcess, window: HealthWindow, until: number): boolean {
+  const { startedAt, lastSeenAt, isConnected, placedAt } = process;
   // A change can crash a process before it is asked to report.
   const hasEndedBeforePlacement = !isConnected && lastSeenAt < Math.max(window.openedAt, startedAt) + placementMs;
   // A failure with a rollout's candidate is no evidence against a published change.
-  const isJudged = (placedAt !== null || hasEndedBeforePlacement) && !isInRollout(process, until);
-  const role = isJudged ? 'holder' : 'none';
-  const at = heardAtOf(process, window);
+  return (placedAt !== null || hasEndedBeforePlacement) && !isInRollout(process, until);
+}
+
+function toObserved(process: AppProcess, context: AppContext): ObservedProcess {
+  const { window } = context;
+  const { app, instance, client, pool, startedAt, lastSeenAt, isConnected, wasStopped } = process;
+  const until = workedUntil(process, window);
+  const role = isJudged(process, window, until) ? 'holder' : 'none';
+  // The shared rules blame a crash that follows soon after `roleSince`.
+  const roleSince = findValuesReceivedAt(process, context, until);
+  // They take `hasLeft` and `wasStopped` as proof that an exit was no crash, so a reported crash must clear both.
+  const isCleanExit = hasLeftCleanly(process);
+  // They need only the time of a report, to notice silence. Other files of this folder judge rejections and reads.
+  const at = lastSignOfLifeAt(process, window);
+  const livenessReport = { role, status: 'healthy', isUsed: true, reason: null, at, healthySince: roleSince } as const;
   return {
     app,
     instance,
@@ -83,13 +107,12 @@ function toObserved(process: AppProcess, context: AppContext): ObservedProcess {
     startedAt,
     lastSeenAt,
     isConnected,
-    hasLeft: hasLeftCleanly(process),
-    wasStopped: hasLeftCleanly(process) ? wasStopped : undefined,
+    hasLeft: isCleanExit,
+    wasStopped: isCleanExit ? wasStopped : undefined,
     role,
     roleSince,
     triesOtherChange: false,
-    // The shared rules need only the time of a report. Other files of this folder judge rejections and reads.
-    report: { role, status: 'healthy', isUsed: true, reason: null, at, healthySince: roleSince },
+    report: livenessReport,
   };
 }
 
@@ -107,19 +130,21 @@ function withPoolAges(processes: readonly ObservedProcess[], starts: PoolStarts)
 }
 
 /**
- * Leaves out the pending processes that seem to have been stopped in order to restart. Without an agent, many send no
+ * Leaves out the processes that were probably stopped to restart with a pending config. Without an agent, many send no
  * goodbye then, and so look like crashes. That is no evidence against a change that they never read.
  */
 function withoutStoppedForRestart({ processes, changes, window, now }: AppContext): readonly AppProcess[] {
   const lastStartAt = Math.max(...processes.map(({ startedAt }) => startedAt));
-  const mayHaveCrashed = (process: AppProcess): boolean => {
+  const wasProbablyStoppedForRestart = (process: AppProcess): boolean => {
+    const { isConnected, unreadKeys = [], startedAt, lastSeenAt } = process;
+    if (isConnected || unreadKeys.length === 0) return false;
+    if (hasEndedAfterLiveChange(process, changes)) return false;
     // Any later process of the app that started in the window counts, because a replacement can have another name.
-    const hasSuccessor = lastStartAt > Math.max(process.startedAt, window.startedAt);
-    const isOverdue = !hasSuccessor && now - process.lastSeenAt >= replacementMs;
-    return isOverdue || hasEndedAfterLiveChange(process, changes);
+    const hasSuccessor = lastStartAt > Math.max(startedAt, window.startedAt);
+    const mayStillGetSuccessor = now - lastSeenAt < replacementMs;
+    return hasSuccessor || mayStillGetSuccessor;
   };
-  const hasEndedPending = ({ isConnected, unreadKeys = [] }: AppProcess) => !isConnected && unreadKeys.length > 0;
-  return processes.filter((process) => !hasEndedPending(process) || mayHaveCrashed(process));
+  return processes.filter((process) => !wasProbablyStoppedForRestart(process));
 }
 
 /**
@@ -141,12 +166,10 @@ function followedChangesOf({ changes, processes }: AppContext): readonly NotedCh
   return changes.filter(({ keys }) => keys.some((key) => followed.has(key)));
 }
 
-/**
- * The trial begins again after a recovery from crashes (`lossesClearedAt`), so that those crashes do not count towards
- * the next failure.
- */
+/** Selects the processes that ran during the trial, converts each one, and then merges the workers of each pool. */
 export function toAppView(context: AppContext, poolStarts: PoolStarts): AppView {
   const { window, app, now } = context;
+  // The trial begins again after a recovery from crashes, so that those do not count towards the next failure.
   const startedAt = Math.max(window.startedAt, app.lossesClearedAt ?? -Infinity);
   const trial: Trial = { startedAt, stageMs: watchMs, ignore: [], isPublished: true };
   const followed = { ...context, changes: followedChangesOf(context) };
