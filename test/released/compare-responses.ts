@@ -73,6 +73,12 @@ const ignoredFields: readonly {
     reason: 'a node that has just started still waits for reports',
   },
   {
+    path: /^\/v1\/rollouts\//,
+    text: /"type":"finished",[^}]*"reason":"/,
+    fields: /^events\.actor(Id|Name)$/,
+    reason: 'since 0.10.0, a rollout that was finished early names the user who did it',
+  },
+  {
     path: /\/api-keys$/,
     fields: /^items\.(lastUsedAt|lastUsedOn|recentlyUsed)$/,
     reason: 'the recorded requests use the API keys',

@@ -22,16 +22,18 @@ export async function expectStoredDataServed(
   expect(tagged.length - configReads.length).toBeGreaterThan(5);
   for (const exchange of sampleUnlessNightly(tagged, (_exchange, index) => index % 7 === 0)) {
     const { path, headers, etag, text } = exchange;
-    const { status } = await sendRequest(
+    const { status, text: currentText } = await sendRequest(
       url,
       { ...exchange, headers: { ...headers, 'if-none-match': String(etag) } },
       tokens,
     );
     // In release 0.1.0, ETags did not reflect the caller's role or schema references, so those responses are sent in
     // full once.
-    const isResent =
+    const hasLooseEtag =
       release.name === '0.1.0' && !configReads.includes(exchange) && /"myRole":"|"references":\[\{/.test(text);
-    expect({ path, status }).toEqual({ path, status: isResent ? 200 : 304 });
+    // Since 0.10.0, a webhook shows until when its previous secret is valid, so its response has changed during that time.
+    const showsPreviousSecret = currentText.includes('"previousSecretUntil":"');
+    expect({ path, status }).toEqual({ path, status: hasLooseEtag || showsPreviousSecret ? 200 : 304 });
   }
 
   const read = configReads.find(({ path }) => path.endsWith('/web') && path.startsWith('/v1/read/'));
