@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path';
 import { Webhook } from 'standardwebhooks';
 import { logInAs } from '../../released/recorded-users';
 import { Release, variablesAt } from '../../released/release';
-import { releaseNames } from '../../released/release-names';
+import { newestRelease, releaseNames } from '../../released/release-names';
 import { restoreOwnBackup } from '../../released/scenario';
 import { expectStoredDataServed } from '../../released/stored-data';
 import type { ApiClient } from '../../support/http/api-client';
@@ -18,9 +18,13 @@ import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
 // Replaying thousands of requests takes minutes on a busy machine.
 jest.setTimeout(600_000);
 
+/** CI only opens the data directories of the other releases, and replays a sample of their requests. */
+const fullyTestedReleases = sampleUnlessNightly(releaseNames, (name, index) => index === 0 || name === newestRelease);
+
 // Starting a node is expensive, so the tests of each block share one, and run in order.
 describe.each(releaseNames)('release %s', (name) => {
   const release = new Release(name);
+  const isFullyTested = fullyTestedReleases.includes(name);
   const { pendingChanges, pendingRotation, sso, webhooks } = release;
   const directory = temporaryDirectory();
   afterAll(() => directory.remove());
@@ -65,10 +69,15 @@ describe.each(releaseNames)('release %s', (name) => {
     beforeAll(() => openDataDirectory('data', release.variables));
     afterAll(() => node.kill());
 
-    it("loads completely, and clients' ETags and indexes stay valid", () => expectStoredDataServed(release, node.url));
+    it("loads completely, and clients' ETags and indexes stay valid", () => {
+      const exchanges = release.answers.filter((_exchange, index) => isFullyTested || index % 7 === 0);
+      return expectStoredDataServed(release, node.url, exchanges);
+    });
     itEnforcesItsRules();
     if (dueAt === undefined) itKeepsWorking();
   });
+
+  if (!isFullyTested) return;
 
   describe('its backup', () => {
     beforeAll(() => start(NodeProcess.onTestServer(join(directory.path, 'restored'), release.variables)));

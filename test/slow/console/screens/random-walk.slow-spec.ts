@@ -9,7 +9,7 @@ import { cases, isNightly } from '../../../support/runner/cases';
 
 const firstSeed = Number(process.env['WALK_SEED'] ?? (isNightly ? Date.now() % 1_000_000 : 1));
 const seeds = Array.from({ length: cases(1) }, (_, index) => firstSeed + index);
-const stepsPerForm = 7;
+const stepsPerForm = isNightly ? 7 : 4;
 
 describeConsole('a random walk of two users through the forms of the console', () => {
   let world: World;

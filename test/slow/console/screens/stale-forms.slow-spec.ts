@@ -72,7 +72,9 @@ describeConsole('a form whose record changes elsewhere', () => {
     expect(await typed?.input.inputValue()).toBe(typed?.text);
   }
 
-  it.each(staleForms)('$name keeps the change that the screen has refetched, and says so', async (staleForm) => {
+  const sampledForms = sampleUnlessNightly(staleForms, (_form, index) => index % 2 === 0);
+
+  it.each(sampledForms)('$name keeps the change that the screen has refetched, and says so', async (staleForm) => {
     const { scene, form } = await openForm(staleForm);
     await form.changeElsewhere();
     const theirs = await readState(scene, form);
