@@ -31,9 +31,9 @@ export async function expectStoredDataServed(
     // full once.
     const hasLooseEtag =
       release.name === '0.1.0' && !configReads.includes(exchange) && /"myRole":"|"references":\[\{/.test(text);
-    // Since 0.10.0, a webhook shows until when its previous secret is valid, so its response has changed during that time.
-    const showsPreviousSecret = currentText.includes('"previousSecretUntil":"');
-    expect({ path, status }).toEqual({ path, status: hasLooseEtag || showsPreviousSecret ? 200 : 304 });
+    // Since 0.10.0, a webhook has a further field while its previous secret is valid, or its receiver holds deliveries.
+    const hasNewField = /"(previousSecretUntil|retryAfter)":"/.test(currentText);
+    expect({ path, status }).toEqual({ path, status: hasLooseEtag || hasNewField ? 200 : 304 });
   }
 
   const read = configReads.find(({ path }) => path.endsWith('/web') && path.startsWith('/v1/read/'));
