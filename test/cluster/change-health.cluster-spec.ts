@@ -1,3 +1,5 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { clockToleranceMs } from '../../apps/server/src/safety/change-health/rule/evidence.rules';
 import { counterPeriods } from '../../apps/server/src/safety/change-health/rule/window.rules';
 import { type connect, connectWithRuntime, systemRuntime } from '../../libs/client/src/connect';
 import { SimulatedClock } from '../../libs/client/test/simulated-clock';
@@ -8,6 +10,8 @@ import { key, startService, stopWithProject, withStagedProject } from './rollout
 import type { StagedProject } from './rollouts/staged-project';
 import { hangTimeoutMs } from './timeout';
 
+/** The services' clock is advanced by this much, so they seem to have started that long before they did. */
+const skippedMs = counterPeriods.warmUpMs + 5_000;
 const clockTimers: NodeJS.Timeout[] = [];
 
 // The services need their clock until they have closed.
@@ -42,7 +46,7 @@ async function startWorkers(staged: StagedProject): Promise<void> {
     work();
     statuses.push(() => config.status);
   }
-  clock.advance(counterPeriods.warmUpMs + 5_000);
+  clock.advance(skippedMs);
   // To the services, their streams have been silent for that long.
   await eventually('the services have reconnected', () => statuses.every((status) => status().ageMs < 10_000));
 }
@@ -100,6 +104,8 @@ async function restartAfterBadChange(staged: StagedProject): Promise<void> {
 async function restoreAcrossLeaders(staged: StagedProject): Promise<void> {
   const { cluster, project } = staged;
   const path = `/v1/projects/${project.projectId}`;
+  // If the services seemed older than the config, its creation would be an untested change that the restore undoes.
+  await wait(skippedMs + 2 * clockToleranceMs);
   await startWorkers(staged);
   const bad = await staged.publish(key, { origin: 'emergency' }, 1);
   await staged.waitForHealth(bad, 'worse');
