@@ -90,7 +90,7 @@ func undoLatest(projectID string) {
 	fmt.Println("latest activity", *latest.Title)
 	proposal := ok(client.ProposeUndoWithResponse(ctx, latest.Index, nil, api.ProposeUndoDto{})).JSON200
 	var reverts api.CreateChangesetDto_Reverts
-	if err := reverts.FromCreateChangesetDtoReverts0(*proposal.Reverts); err != nil {
+	if err := reverts.FromCreateChangesetDtoReverts0(proposal.Reverts); err != nil {
 		panic(err)
 	}
 	undo := api.CreateChangesetDto{Title: "Undo", Items: proposal.Items, Reverts: &reverts}
