@@ -136,6 +136,21 @@ describe('reported failures', () => {
     expect(statesOf(bad)).toEqual(['recovered']);
   });
 
+  it('sees the recovery if a failed instance was replaced long before its stop has ended', () => {
+    const bad = publishWithErrors(0, 5);
+    project.end(project.processes[0]!, { hasLeft: true });
+    project.failedRestarts = [
+      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
+    ];
+    project.run(20);
+    project.start('new');
+    publishWithErrors(0, 60);
+    expect(statesOf(bad)).toEqual(['worse']);
+    project.failedRestarts = [];
+    project.run(15);
+    expect(statesOf(bad)).toEqual(['recovered']);
+  });
+
   it('sees no recovery while a connected instance has failed to start without a turn', () => {
     const bad = publishWithErrors(0, 5);
     project.failedRestarts = [

@@ -68,6 +68,16 @@ function findDownInstances({ app, processes, failedRestarts, awaitedInstances, n
   return instancesOf([...failedRestarts, ...crashed, ...heldDown]);
 }
 
+/**
+ * Returns when an instance that is down was last there. Its failed restart can stay in the log long after that, and a
+ * process that has started meanwhile may be its replacement.
+ */
+function findLastSignOf(instance: string, { processes, failedRestarts }: AppContext): number {
+  const seenTimes = processes.filter((process) => process.instance === instance).map(({ lastSeenAt }) => lastSeenAt);
+  const failureTimes = failedRestarts.filter((failed) => failed.instance === instance).map(({ at }) => at);
+  return Math.max(...seenTimes, ...failureTimes);
+}
+
 /** An instance in the list of failing ones, with its processes. */
 interface FailingInstance {
   readonly failure: InstanceFailure;
@@ -128,7 +138,8 @@ function stepFailingInstances(
   context: AppContext,
 ): LatestWork['failingInstances'] {
   const failing = new Map([...previous].filter((entry) => isRemembered(entry, newWork, context)));
-  for (const instance of findDownInstances(context)) failing.set(instance, { at: context.now, isDown: true });
+  for (const instance of findDownInstances(context))
+    failing.set(instance, { at: findLastSignOf(instance, context), isDown: true });
   for (const [instance, reports] of groupBy(newWork, ({ process }) => process.instance)) {
     const count = sumRequests(reports);
     if (hasMostlyFailed(count)) failing.set(instance, { at: Math.max(...reports.map(({ at }) => at)) });

@@ -258,6 +258,21 @@ describe('an app that is worse after its first restart', () => {
     expect([app.ask('b'), app.ask('c', { candidates })]).toEqual(['stopped', 'granted']);
   });
 
+  it('stops only the value that a staged fix replaces, once the app has recovered with that fix', () => {
+    const keys = ['env', 'other'];
+    app.publish('other');
+    app.ask('a', { keys: ['other'] });
+    app.report('a', 'healthy');
+    app.now += 30_000;
+    expect(app.ask('b', { keys })).toBe('stopped');
+    const candidates = app.startRollout();
+    app.ask('a', { candidates });
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    app.now += 60_000;
+    app.work = { provenIndex: 0, recoveredAt: app.now };
+    expect([app.ask('b', { keys }), app.ask('c', { keys, candidates })]).toEqual(['stopped', 'granted']);
+  });
+
   it('stays stopped if a staged fix follows an edit that has not helped', () => {
     app.publish('env');
     app.prove();

@@ -210,7 +210,8 @@ function checkPossibleCause({ turns, round }: AppTurns, ask: GateAsk, work: AppW
 /** Records that an outage has stopped the restarts for these changes. Returns the same object if that is known. */
 export function recordOutage(app: AppTurns, ask: GateAsk, work: AppWork, now: number): AppTurns {
   const known = app.round.outage;
-  const added = ask.changes.filter(
+  // Without trouble, only an earlier outage stops the ask, and its other changes have no part in that.
+  const added = (work.trouble ? ask.changes : []).filter(
     (change) => isPublished(change) && !known?.changes.some((other) => isSameChange(other, change)),
   );
   const changes = [...(known?.changes ?? []), ...added];
@@ -225,12 +226,15 @@ export function recordOutage(app: AppTurns, ask: GateAsk, work: AppWork, now: nu
 
 /**
  * Ends the stop once the app has recovered. The failing instance may only have been removed, so the values need a new
- * trial on one instance. A recovery with a candidate in their place says nothing about them.
+ * trial on one instance. A value that a candidate has replaced stays stopped, because the recovery says nothing about it.
  */
 export function withoutEndedOutage(app: AppTurns, { trouble, recoveredAt = 0 }: AppWork): AppTurns {
   const { outage, proven } = app.round;
   if (!outage || trouble || recoveredAt < outage.onsetAt) return app;
-  if (outage.changes.some((change) => isHiddenByCandidate(app.round, change))) return app;
-  const stillProven = proven.filter((change) => !outage.changes.some((other) => isSameChange(other, change)));
-  return { ...app, round: { ...app.round, outage: undefined, proven: stillProven } };
+  const hidden = outage.changes.filter((change) => isHiddenByCandidate(app.round, change));
+  const released = outage.changes.filter((change) => !hidden.includes(change));
+  if (released.length === 0) return app;
+  const remaining = hidden.length > 0 ? { ...outage, changes: hidden } : undefined;
+  const stillProven = proven.filter((change) => !released.some((other) => isSameChange(other, change)));
+  return { ...app, round: { ...app.round, outage: remaining, proven: stillProven } };
 }
