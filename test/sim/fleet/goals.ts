@@ -137,7 +137,8 @@ export const goals: readonly Goal[] = [
   spares(
     'an incident, despite controls',
     10,
-    hasWithControls((event) => event.kind === 'incident' && event.durationMs >= 60_000),
+    // A longer incident may outlast the wait, and then halts the rollout by design. The goal "an incident" counts those.
+    hasWithControls((event) => event.kind === 'incident' && event.durationMs >= 60_000 && event.durationMs < 600_000),
     isGood,
   ),
   spares(
