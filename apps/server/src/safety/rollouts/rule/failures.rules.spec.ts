@@ -314,6 +314,11 @@ describe('a new leader', () => {
     expect(play([restarted, control()], { newLeaderAt: 15 })).toMatchObject({ kind: 'halt', at: 70 });
   });
 
+  it('also halts without a wait if the only holders are pending', () => {
+    const pending: Pod = { ...failing(), isPending: true };
+    expect(play([pending, pending], { newLeaderAt: 15 })).toMatchObject({ kind: 'halt', at: 40 });
+  });
+
   it('holds a stage for an outage that ended under the previous leader', () => {
     const pods = [{ ...failing(0, 560), earlierShare: 1 }];
     expect(play(pods, { newLeaderAt: 570 })).toMatchObject({ kind: 'pass', at: 750 });
