@@ -115,10 +115,14 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
     const apply = `kubectl -n ${namespace} create --dry-run=server --warnings-as-errors -f -`;
     // The Prometheus operator's kinds are not installed.
     const render = `helm -n ${namespace} template config-guardian ${chart} --set serviceMonitor.enabled=false,prometheusRule.enabled=false`;
-    for (const set of valueSets) await plane.sh(`${render} -f ${chart}/ci/${set}.yaml | ${apply}`);
+    // A pod is admitted only if its service account exists, and a dry run creates none.
+    const onlyTestPod = '--show-only templates/tests/ready.yaml --set serviceAccount.name=default';
+    for (const set of valueSets)
+      for (const part of ['--skip-tests', onlyTestPod])
+        await plane.sh(`${render} -f ${chart}/ci/${set}.yaml ${part} | ${apply}`);
     for (const name of ['agent-init', 'agent-restart', 'agent-sidecar', 'backup'])
       await plane.sh(`grep -v 'namespace: config' ${root}/helm/examples/${name}.yaml | ${apply}`);
-    const asRoot = `${render} -f ${chart}/ci/staging.yaml --set podSecurityContext.runAsUser=0 | ${apply}`;
+    const asRoot = `${render} -f ${chart}/ci/staging.yaml --skip-tests --set podSecurityContext.runAsUser=0 | ${apply}`;
     await expect(plane.sh(asRoot)).rejects.toThrow('would violate PodSecurity "restricted');
   });
 
