@@ -196,7 +196,7 @@ export const fleetMutants: readonly FleetMutant[] = [
     '0',
     'one-stage-restart: not halted in 35 s',
   ),
-  without('the warm-up', 'judging/warm-up.rules', '17_500', '0', 'cold-starts: not finished'),
+  without('the warm-up', 'rollouts/rule/warm-up.rules', '17_500', '0', 'cold-starts: not finished'),
   without(
     'waiting in an outage',
     'rollouts/rule/outages.rules',

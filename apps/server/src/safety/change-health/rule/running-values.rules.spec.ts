@@ -233,22 +233,6 @@ describe('a change that agents apply', () => {
     expect(project.transitions).toEqual([]);
   });
 
-  it('raises no alarm if the cold starts of two services overlap', () => {
-    const index = publish(5);
-    const [first, second] = instances;
-    restart(first, index, 1);
-    project.run(10);
-    restart(second, index, 1);
-    project.run(3);
-    first.service.shares = { errors: 0.4 };
-    project.run(5);
-    first.service.shares = undefined;
-    project.run(7);
-    second.service.shares = undefined;
-    project.run(30);
-    expect(project.transitions).toEqual([]);
-  });
-
   it('earns nothing from an agent that does not report its values', () => {
     for (const { agent } of instances) agent.loads = undefined;
     const index = publish(620);

@@ -6,13 +6,12 @@
 // window.rules.ts defines window, roll-over and pending, and evidence.rules.ts the fields of a process and its report.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { groupBy } from '../../../common/group-by';
-import { addCounts, type Count, noCount, noCounters, subtract } from '../../instances/counters.rules';
+import { addCounts, type Count, type Counters, noCount, noCounters, subtract } from '../../instances/counters.rules';
 import { loadAt, loadToleranceMs } from '../../judging/agents.rules';
 import { type Rating, type Sample, scoreSamples } from '../../judging/debt.rules';
 import { hasMostlyFailed } from '../../judging/failures.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import type { AppBaseline } from '../../judging/trial.rules';
-import { type FirstWorkTimes, isWarmingUp, type ReportedWork, updateFirstWorkTimes } from '../../judging/warm-up.rules';
 import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
 import type { AppContext } from './app-context.rules';
 import type { WindowReport } from './evidence.rules';
@@ -22,23 +21,16 @@ import { type AppProcess, findMissingChanges, hasChange, type RunningValues, val
 import { type MissingChanges, type NotedChange, reportMs } from './window.rules';
 
 /** The last report that was counted for each process. Its totals are subtracted from those of the next one. */
-type LastReports = ReadonlyMap<string, WindowReport>;
-
-/** What the next step needs to know about the earlier work of each process. */
-export interface WorkMemory {
-  readonly lastReports: LastReports;
-  readonly firstWorkTimes: FirstWorkTimes;
-}
-
-export const noWorkMemory: WorkMemory = { lastReports: new Map(), firstWorkTimes: new Map() };
+export type LastReports = ReadonlyMap<string, WindowReport>;
 
 /** The work that one process has reported since the previous step. */
-export interface NewWork extends ReportedWork {
+export interface NewWork {
   readonly process: AppProcess;
   /** When the work can have begun. */
   readonly from: number;
   /** The time of the report. */
   readonly at: number;
+  readonly work: Counters;
   /** The process's values at that time. */
   readonly values: RunningValues;
   /** Whether another process runs newer values. */
@@ -61,7 +53,7 @@ export interface StepWork {
   /** The time of the newest report. The samples have no later work. */
   readonly until: number;
   readonly goodWork: readonly GoodWork[];
-  readonly memory: WorkMemory;
+  readonly lastReports: LastReports;
 }
 
 /** Returns whether any process of the app counts requests or jobs, even if it has had none. */
@@ -79,7 +71,7 @@ const orderByChanges =
   (values) =>
     findMissingChanges(values, changes).index ?? Infinity;
 
-export function takeSamples(context: AppContext, previous: WorkMemory): StepWork {
+export function takeSamples(context: AppContext, previousReports: LastReports): StepWork {
   const { window, processes, now } = context;
   const changes = [...context.untested, ...context.restarts.map(({ change }) => change), ...context.changes];
   const indexOf = orderByChanges(changes);
@@ -89,8 +81,7 @@ export function takeSamples(context: AppContext, previous: WorkMemory): StepWork
     .map((process) => valuesOf(process, now));
   const newestIndex = Math.max(...running.map(indexOf));
 
-  const { reported, lastReports } = findReportedWork(context, previous.lastReports);
-  const firstWorkTimes = updateFirstWorkTimes(previous.firstWorkTimes, reported);
+  const { reported, lastReports } = findReportedWork(context, previousReports);
   const newWork = reported.map((item): NewWork => {
     const values = valuesOf(item.process, Math.max(item.from, item.at));
     return { ...item, values, isBehind: indexOf(values) < newestIndex };
@@ -99,10 +90,10 @@ export function takeSamples(context: AppContext, previous: WorkMemory): StepWork
   const judgedWork = newWork.filter(
     ({ process, from, at }) => !isInRollout(process, at) && !hadCandidate(process, from),
   );
-  const samples = toSamples(judgedWork, indexOf, firstWorkTimes, context);
+  const samples = toSamples(judgedWork, indexOf, context);
   const until = Math.max(window.startedAt, ...judgedWork.map(({ at }) => at));
   const goodWork = newWork.flatMap((item) => toGoodWork(item, changes));
-  return { running, newWork, judgedWork, samples, until, goodWork, memory: { lastReports, firstWorkTimes } };
+  return { running, newWork, judgedWork, samples, until, goodWork, lastReports };
 }
 
 /**
@@ -113,25 +104,19 @@ export function takeSamples(context: AppContext, previous: WorkMemory): StepWork
  * with values that are not the newest. So if some untested values mostly fail (`failingIndex`), their samples are
  * scored on their own instead.
  */
-function toSamples(
-  judgedWork: readonly NewWork[],
-  indexOf: ValuesOrder,
-  firstWorkTimes: FirstWorkTimes,
-  context: AppContext,
-): readonly Sample[] {
+function toSamples(judgedWork: readonly NewWork[], indexOf: ValuesOrder, context: AppContext): readonly Sample[] {
   const runsUntested = ({ values }: NewWork): boolean => context.untested.some((change) => hasChange(values, change));
   const workByValues = groupBy(judgedWork.filter(runsUntested), ({ values }) => indexOf(values));
   const [failingIndex] = [...workByValues].find(([, items]) => hasMostlyFailed(sumRequests(items))) ?? [];
   // A process's own counts from before the window may include an outage, which must not look normal. So `before` is
   // empty, and the work is compared only with the app's baseline.
-  return judgedWork.map((item): Sample => ({
-    instance: item.process.instance,
-    group: item.process.group,
+  return judgedWork.map(({ process: { instance, group }, work, values, isBehind }): Sample => ({
+    instance,
+    group,
     isHolder: true,
-    isPending: failingIndex === undefined ? item.isBehind : indexOf(item.values) !== failingIndex,
-    isWarmingUp: isWarmingUp(item, firstWorkTimes),
+    isPending: failingIndex === undefined ? isBehind : indexOf(values) !== failingIndex,
     before: noCounters,
-    work: item.work,
+    work,
   }));
 }
 
@@ -152,17 +137,17 @@ export function sumRequests(items: readonly NewWork[]): Count {
 
 const hadCandidate = (process: AppProcess, at: number): boolean => Boolean(loadAt(process, at)?.candidates.length);
 
-type ProcessWork = Omit<NewWork, 'values' | 'isBehind'>;
+type ReportedWork = Omit<NewWork, 'values' | 'isBehind'>;
 
 function findReportedWork(
   { window, processes, now }: AppContext,
   previousReports: LastReports,
-): { reported: readonly ProcessWork[]; lastReports: LastReports } {
+): { reported: readonly ReportedWork[]; lastReports: LastReports } {
   // New work can predate the previous step (`observedUntil`) by two report intervals: one that the report covers, and
   // one for its age.
   const maxWorkAgeMs = now - window.observedUntil + 2 * reportMs;
   const lastReports = new Map<string, WindowReport>();
-  const reported: ProcessWork[] = [];
+  const reported: ReportedWork[] = [];
   for (const process of processes) {
     const { instance, client, report } = process;
     // The totals start again with each window. `client` identifies a process within its instance.
@@ -185,9 +170,7 @@ function findReportedWork(
     if (hasOldWork) continue;
     // A process starts right after its agent's load, but may have been timed by another node.
     const from = Math.max(previous?.at ?? window.startedAt, process.startedAt + loadToleranceMs);
-    const isAcrossLoad = loadAt(process, from) !== loadAt(process, report.at);
-    const work = subtract(totals, previousTotals);
-    reported.push({ process, report, countedSince: window.startedAt, from, at: report.at, work, isAcrossLoad });
+    reported.push({ process, from, at: report.at, work: subtract(totals, previousTotals) });
   }
   return { reported, lastReports };
 }

@@ -35,14 +35,7 @@ import type { PoolStarts } from './pool-starts.rules';
 import { stepStreaks, type Streaks, withRecoveries } from './recovery.rules';
 import { findReportedFailures } from './reported-failures.rules';
 import { hasChange } from './running-values.rules';
-import {
-  countsRequests,
-  noWorkMemory,
-  type StepWork,
-  sumRequests,
-  takeSamples,
-  type WorkMemory,
-} from './samples.rules';
+import { countsRequests, type LastReports, type StepWork, sumRequests, takeSamples } from './samples.rules';
 import { covers, findSuspects, indexesOf, isSameKind, toFailure, withLaterSuspects } from './suspects.rules';
 import {
   type Failure,
@@ -57,7 +50,8 @@ import { type LatestWork, noLatestWork, stepLatestWork, toGate } from './working
 
 /** The leader's state of an app from one step to the next. It is not stored in the log. */
 export interface AppLedger {
-  readonly workMemory: WorkMemory;
+  /** The previous report of each process, from which its new work is derived. */
+  readonly lastReports: LastReports;
   /**
    * The failed work of each signal (failed-work.rules.ts). A track has a `scorecard` of how much work was lost, and the
    * current `run` of failures.
@@ -74,7 +68,7 @@ export interface AppLedger {
 }
 
 export const newAppLedger: AppLedger = {
-  workMemory: noWorkMemory,
+  lastReports: new Map(),
   tracks: [],
   streaks: new Map(),
   poolStarts: new Map(),
@@ -107,7 +101,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
   return {
     app: { ...next.app, gate: toGate(next, latestWork, recentCounts, isSuspected) },
     lastGood: advanceLastGood(next, findOngoingSignsSince(app, tracks, context.now)),
-    ledger: { ...previous, workMemory: step.memory, tracks, streaks, runningIndexes, latestWork, recentCounts },
+    ledger: { ...previous, lastReports: step.lastReports, tracks, streaks, runningIndexes, latestWork, recentCounts },
   };
 }
 
@@ -116,7 +110,7 @@ function measureStep(
   context: AppContext,
   previous: AppLedger,
 ): { readonly step: TrackStep; readonly runningIndexes: readonly number[] } {
-  const work = takeSamples(context, previous.workMemory);
+  const work = takeSamples(context, previous.lastReports);
   const runningIndexes = findRunningIndexes(previous.runningIndexes, work, context);
   const priorFailures = findPriorFailures(context);
   const hasNewChange = runningIndexes.some((index) => !previous.runningIndexes.includes(index));

@@ -571,7 +571,7 @@ describe('the watch', () => {
     expect(project.noted.list(project.now).length).toBeLessThanOrEqual(maxNotedChanges);
     expect(project.writeCount).toBeLessThan(35);
     for (const window of project.windows.values()) expect(JSON.stringify(window).length).toBeLessThan(20_000);
-    expect(project.ledger?.apps.get('web')?.workMemory.lastReports.size).toBe(2);
+    expect(project.ledger?.apps.get('web')?.lastReports.size).toBe(2);
     // The ten minutes of these changes span the roll-over.
     expect(statesOf(changes[1_600]!, changes[1_601]!)).toEqual(['no-harm-seen', 'unknown']);
   });

@@ -30,13 +30,13 @@ import {
 import { reportIntervalOf } from '../../judging/report-periods.rules';
 import { inheritScorecard, type Scorecard, type ScorecardStep } from '../../judging/scorecard.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
-import { type FirstWorkTimes, isWarmingUp, type ReportedWork, updateFirstWorkTimes } from '../../judging/warm-up.rules';
 import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
 import { extendGoodStreak, withoutEndedDebts, type WorkWithoutChange } from './ended-failures.rules';
 import type { Evidence } from './evidence.rules';
 import { addStageCounts, inheritStageCounts, type StageCounts } from './outages.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { runsOldValues, spansLoad } from './service-values.rules';
+import { type FirstWorkTimes, isWarmingUp, type ReportedWork, updateFirstWorkTimes } from './warm-up.rules';
 
 export interface StageScorecard extends Scorecard, WorkWithoutChange {
   /** The successful requests and jobs of the whole app with the change in this stage. Equal in all its scorecards. */
@@ -69,12 +69,6 @@ interface ReportPair {
   readonly previous: HealthReport | undefined;
   /** Undefined if the process has nothing to count in this step. */
   readonly current: HealthReport | undefined;
-}
-
-/** The work of a holder or control in one step. */
-interface ProcessWork extends ReportedWork {
-  readonly process: ObservedProcess;
-  readonly report: HealthReport;
 }
 
 /**
@@ -124,7 +118,7 @@ interface LedgerStep {
 /** The work that one app has reported since the previous step. */
 interface NewAppWork {
   /** `reported` and `samples` have one entry for each process. */
-  readonly reported: readonly ProcessWork[];
+  readonly reported: readonly ReportedWork[];
   readonly samples: readonly Sample[];
   /** Excludes pending holders. They need a restart to use the change, so their work does not count in its favor. */
   readonly workWithChange: readonly Counters[];
@@ -136,7 +130,7 @@ interface NewAppWork {
 function stepApp(
   app: AppProgress,
   previous: readonly StageScorecard[],
-  reported: readonly ProcessWork[],
+  reported: readonly ReportedWork[],
   step: LedgerStep,
 ): readonly StageScorecard[] {
   const newWork = toNewAppWork(app, reported, step);
@@ -151,7 +145,7 @@ function stepApp(
   });
 }
 
-function toNewAppWork(app: AppProgress, reported: readonly ProcessWork[], { firstWorkTimes }: LedgerStep): NewAppWork {
+function toNewAppWork(app: AppProgress, reported: readonly ReportedWork[], { firstWorkTimes }: LedgerStep): NewAppWork {
   const samples = reported.map((it) => toSample(it, firstWorkTimes));
   return {
     reported,
@@ -196,7 +190,7 @@ function countStageWork(
 }
 
 /** Returns the oldest of the live holders' latest report times. */
-function findScoredUntil(reported: readonly ProcessWork[], { now }: Evidence): number {
+function findScoredUntil(reported: readonly ReportedWork[], { now }: Evidence): number {
   const liveHolders = reported.filter(({ process }) => process.role === 'holder' && isLive(process, now));
   return Math.min(now, ...liveHolders.map(({ report }) => report.at));
 }
@@ -224,7 +218,7 @@ function withAppTotals(
  * A leader that missed the start of the stage can still tell whether a failure began right after the holders got the
  * change: if they all got it since, or if all their work with it amounts to an outage.
  */
-function isOnsetKnown(reported: readonly ProcessWork[], evidence: Evidence): boolean {
+function isOnsetKnown(reported: readonly ReportedWork[], evidence: Evidence): boolean {
   const holders = reported.filter(({ process }) => process.role === 'holder');
   const withWholeChange = holders.filter(({ process }) => !isPending(process));
   // Pending holders may use a part of the change, so they decide until one has restarted.
@@ -238,7 +232,7 @@ function isOnsetKnown(reported: readonly ProcessWork[], evidence: Evidence): boo
 }
 
 /** Returns the totals of the holders with the whole change that began to count under an earlier leader. */
-const listMissedTotals = (reported: readonly ProcessWork[], evidence: Evidence): readonly Counters[] =>
+const listMissedTotals = (reported: readonly ReportedWork[], evidence: Evidence): readonly Counters[] =>
   reported
     .filter(({ process }) => process.role === 'holder' && !isPending(process))
     .filter(({ process }) => isBeforeLeaderChange(process.roleSince, evidence))
@@ -275,7 +269,7 @@ function collectLastReports(pairs: readonly ReportPair[]): Ledger['lastReports']
   return lastReports;
 }
 
-function toSample(reported: ProcessWork, firstWorkTimes: FirstWorkTimes): Sample {
+function toSample(reported: ReportedWork, firstWorkTimes: FirstWorkTimes): Sample {
   const { process, report, work, isAcrossLoad } = reported;
   return {
     instance: process.instance,
@@ -290,7 +284,7 @@ function toSample(reported: ProcessWork, firstWorkTimes: FirstWorkTimes): Sample
 }
 
 /** Returns the work between the two reports, or undefined if the process takes no part in this step. */
-function findNewWork({ process, previous, current }: ReportPair, evidence: Evidence): ProcessWork | undefined {
+function findNewWork({ process, previous, current }: ReportPair, evidence: Evidence): ReportedWork | undefined {
   if (!current) return undefined;
   const totals = current.counters?.since ?? noCounters;
   // A new leader starts from the current totals. Counting from zero would dilute a new failure with old successes.
@@ -298,6 +292,5 @@ function findNewWork({ process, previous, current }: ReportPair, evidence: Evide
   const work = subtract(totals, previous?.counters?.since ?? initialTotals);
   // A process that is no longer live takes part only if its last report has work that was not counted yet.
   if (!isLive(process, evidence.now) && work.seconds === 0) return undefined;
-  const isAcrossLoad = spansLoad(process, previous?.at ?? process.roleSince);
-  return { process, report: current, countedSince: process.roleSince, work, isAcrossLoad };
+  return { process, report: current, work, isAcrossLoad: spansLoad(process, previous?.at ?? process.roleSince) };
 }

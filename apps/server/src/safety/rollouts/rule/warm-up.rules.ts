@@ -1,24 +1,22 @@
 // A process that has just started may fail everything for a while, for example until its connection pool has filled.
-// This file decides which work belongs to that warm-up, and scorecard.rules.ts limits the debt from it.
+// This file decides which work belongs to that warm-up, and ../../judging/scorecard.rules.ts limits the debt from it.
 //
 // The warm-up runs from the first request or job, and not from the start, because a service can take minutes to boot.
 // It begins again whenever an agent restarts or reloads its service.
 // The workers of a pool share one warm-up. Otherwise, workers that are replaced every few seconds would never be warm.
 // Times are epoch milliseconds on the leader's clock.
-import type { Counters } from '../instances/counters.rules';
-import { doesWork } from '../instances/process-kinds.rules';
-import { type Process, processKeyOf } from './process.rules';
-import { isResponsesOrOutcomes } from './signals.rules';
+import type { Counters } from '../../instances/counters.rules';
+import { doesWork } from '../../instances/process-kinds.rules';
+import { type HealthReport, type ObservedProcess, processKeyOf } from '../../judging/process.rules';
+import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 
 /** For each process or pool that has worked, the time of the first report with work. */
 export type FirstWorkTimes = ReadonlyMap<string, number>;
 
-/** The work of a process in one step, which ends with `report`. */
+/** The work of a process in one step of the ledger, which ends with `report`. */
 export interface ReportedWork {
-  readonly process: Process;
-  readonly report: { readonly at: number; readonly counters?: { readonly before: Counters } | undefined };
-  /** When the report's `before` counters end, and its running totals begin. */
-  readonly countedSince: number;
+  readonly process: ObservedProcess;
+  readonly report: HealthReport;
   readonly work: Counters;
   /** Whether a part of the work may be from before the latest restart or reload by its agent. */
   readonly isAcrossLoad: boolean;
@@ -27,12 +25,12 @@ export interface ReportedWork {
 /** It covers 15 s. The rest is half a report interval, so that it always ends between two reports. */
 const warmUpMs = 17_500;
 
-const keyOf = ({ app, instance, client, pool }: Process): string =>
+const keyOf = ({ app, instance, client, pool }: ObservedProcess): string =>
   processKeyOf({ app, instance, client: pool ?? client });
 
-const loadedAtOf = ({ loads }: Process): number => loads?.at(-1)?.at ?? -Infinity;
+const loadedAtOf = ({ loads }: ObservedProcess): number => loads?.at(-1)?.at ?? -Infinity;
 
-const startOf = (process: Process): number => Math.max(process.startedAt, loadedAtOf(process));
+const startOf = (process: ObservedProcess): number => Math.max(process.startedAt, loadedAtOf(process));
 
 export function updateFirstWorkTimes(previous: FirstWorkTimes, step: readonly ReportedWork[]): FirstWorkTimes {
   const times = new Map<string, number>();
@@ -46,9 +44,9 @@ export function updateFirstWorkTimes(previous: FirstWorkTimes, step: readonly Re
   return times;
 }
 
-function findFirstWorkTime({ process, report, countedSince, work, isAcrossLoad }: ReportedWork): number | undefined {
-  // A service that had worked before its counting began warms up from its start.
-  if (doesWork([report.counters?.before]) && loadedAtOf(process) < countedSince) return startOf(process);
+function findFirstWorkTime({ process, report, work, isAcrossLoad }: ReportedWork): number | undefined {
+  // A service that had worked before it joined the rollout warms up from its start.
+  if (doesWork([report.counters?.before]) && loadedAtOf(process) < process.roleSince) return startOf(process);
   // Good work across a restart may all be the old service's, while the new one is still booting.
   const hasBegun = isAcrossLoad ? hasFailures(work) : doesWork([work]);
   return hasBegun ? report.at : undefined;
