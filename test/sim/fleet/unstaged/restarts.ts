@@ -141,7 +141,8 @@ const goals: readonly Goal<RestartResult>[] = [
     maxPercent: 1,
     isWrong: ({ alarmMs }) => alarmMs === undefined,
   },
-  { name: 'startup, good: worse', selects: isGood, maxPercent: 1, isWrong: ({ alarmMs }) => alarmMs !== undefined },
+  // Most of these alarms are cold starts that fail requests for over 15 s. Excusing them would delay the true ones.
+  { name: 'startup, good: worse', selects: isGood, maxPercent: 2, isWrong: ({ alarmMs }) => alarmMs !== undefined },
   {
     name: 'startup, good and busy: not no-harm-seen',
     selects: (scenario) => isGood(scenario) && scenario.apps.length === 1 && scenario.apps[0]!.responsesPerSecond >= 1,
