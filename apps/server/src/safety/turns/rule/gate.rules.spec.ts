@@ -59,6 +59,15 @@ describe('the trial of new values', () => {
     expect([app.askAll('def'), findFirstInstances(app.state)]).toEqual([['d'], ['a', 'b']]);
   });
 
+  it('begins again with the next instance if the first is removed before the values have worked', () => {
+    app.prove();
+    app.connected = app.connected.filter(({ instance }) => instance !== 'a');
+    app.now += 30_000;
+    expect(app.askAll('bcd')).toEqual(['b']);
+    app.report('b', 'healthy');
+    expect(app.askAll('cd')).toEqual([]);
+  });
+
   it('holds a further edit, which may still have the untested value, but not an undo', () => {
     app.prove();
     app.publish('env');

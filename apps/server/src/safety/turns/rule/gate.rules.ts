@@ -95,6 +95,19 @@ function isTrialRunning(
   return provenIndex < trial.index && elapsedMs < (failsButIsNotSuspected ? maxFailingTrialMs : maxMs);
 }
 
+/**
+ * Gives new values another trial if the only instance that has restarted with them is gone before they have worked, as
+ * after a scale-in. Otherwise, all others would follow without any evidence.
+ */
+export function withoutAbandonedTrial(app: AppTurns, connected: readonly string[], work: AppWork): AppTurns {
+  const { trial, lastStart, proven } = app.round;
+  const { provenIndex = Infinity, trouble } = work;
+  const isLatestStart = trial !== undefined && trial.at === lastStart?.at;
+  if (!isLatestStart || trouble || connected.includes(trial.instance)) return app;
+  const stillProven = proven.filter((change) => !isPublished(change) || change.index <= provenIndex);
+  return stillProven.length === proven.length ? app : { ...app, round: { ...app.round, proven: stillProven } };
+}
+
 /** Returns the instances that are the first to restart with new values, and whose work a trial therefore needs. */
 export function findFirstInstances({ turns, round }: AppTurns): readonly string[] {
   const firstTurns = turns.filter(({ changes }) => !hasStartedWith(round, changes));

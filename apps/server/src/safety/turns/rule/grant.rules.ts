@@ -13,6 +13,7 @@ import {
   isAfterCause,
   isFailing,
   recordOutage,
+  withoutAbandonedTrial,
   withoutEndedOutage,
 } from './gate.rules';
 import {
@@ -292,7 +293,9 @@ export function decide(stored: AppTurns, ask: Ask, conditions: Conditions): Deci
   const isRetry = ownTurn !== undefined && !isSameClient(ownTurn, ask) && haveSameChanges(ownTurn.changes, ask.changes);
   if (isRetry && ownTurn.isRetry) return { status: 'stopped', app: stopAsLoop(stored, ownTurn, conditions.now) };
 
-  const app = withoutEndedOutage(withoutTurn(stored, ownTurn), conditions.work);
+  const { survey, work } = conditions;
+  const current = withoutEndedOutage(withoutTurn(stored, ownTurn), work);
+  const app = withoutAbandonedTrial(current, namesOf(survey.connected), work);
   // A holder that asks again can be unready because of its own restart.
   const wasUnready = ownTurn ? ownTurn.wasUnready === true : ask.isUnready;
   const refusal = findRefusal(app, ask, conditions);
