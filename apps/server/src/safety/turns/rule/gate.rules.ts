@@ -99,11 +99,18 @@ function isTrialRunning(
  * Gives new values another trial if the only instance that has restarted with them is gone before they have worked, as
  * after a scale-in. Otherwise, all others would follow without any evidence.
  */
-export function withoutAbandonedTrial(app: AppTurns, connected: readonly string[], work: AppWork): AppTurns {
+export function withoutAbandonedTrial(
+  app: AppTurns,
+  connected: readonly string[],
+  work: AppWork,
+  now: number,
+): AppTurns {
   const { trial, lastStart, proven } = app.round;
   const { provenIndex = Infinity, trouble } = work;
   const isLatestStart = trial !== undefined && trial.at === lastStart?.at;
   if (!isLatestStart || trouble || connected.includes(trial.instance)) return app;
+  // An instance that has just started can still be missing from the survey.
+  if (isTrialRunning(trial, work, now)) return app;
   const stillProven = proven.filter((change) => !isPublished(change) || change.index <= provenIndex);
   return stillProven.length === proven.length ? app : { ...app, round: { ...app.round, proven: stillProven } };
 }

@@ -293,9 +293,9 @@ export function decide(stored: AppTurns, ask: Ask, conditions: Conditions): Deci
   const isRetry = ownTurn !== undefined && !isSameClient(ownTurn, ask) && haveSameChanges(ownTurn.changes, ask.changes);
   if (isRetry && ownTurn.isRetry) return { status: 'stopped', app: stopAsLoop(stored, ownTurn, conditions.now) };
 
-  const { survey, work } = conditions;
+  const { survey, work, now } = conditions;
   const current = withoutEndedOutage(withoutTurn(stored, ownTurn), work);
-  const app = withoutAbandonedTrial(current, namesOf(survey.connected), work);
+  const app = withoutAbandonedTrial(current, namesOf(survey.connected), work, now);
   // A holder that asks again can be unready because of its own restart.
   const wasUnready = ownTurn ? ownTurn.wasUnready === true : ask.isUnready;
   const refusal = findRefusal(app, ask, conditions);
