@@ -14,6 +14,8 @@ const slowestSuites = [
   'slow/access/guards.group',
   'slow/node/guides',
   'slow/node/installed',
+  'slow/health.group',
+  'slow/streams.group',
   'slow/rollouts.group',
   'slow/content/secret-leaks',
   'model/model.slow',

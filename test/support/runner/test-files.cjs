@@ -38,13 +38,15 @@ const groups = {
   integration: [['storage', /./]],
   e2e: [['own-nodes', /^test\/e2e\//]],
   slow: [
-    [null, /\/(guides|installed|model|released-data|secret-leaks)\.slow/],
+    [null, /\/(every-dialog|guides|installed|model|released-data|secret-leaks)\.slow/],
     ['deployment', /^test\/(alert-rules|compose|helm|image|packaging)\//],
     ['generated', /^test\/(model|properties)\/|\/schema-/],
     ['rollouts', /\/(change-dependencies|rollout-|value-)/],
     ['accounts', /\/(activity|cli-expiry|invalid-settings|retention|sso-)/],
     ['databases', /postgres|database|persister|restore|backup/],
     ['faults', /\/(durability|dependencies-down|failed-|log-|lost-|operator-|shutdown|startup)/],
+    ['health', /^test\/(day|slow\/safety)\//],
+    ['streams', /^(libs\/client|test\/slow\/delivery)\//],
     ['processes', /./],
   ],
 };

@@ -1,0 +1,3 @@
+import { runGroup } from '../support/runner/run-group';
+
+runGroup(__filename);
