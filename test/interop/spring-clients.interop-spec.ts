@@ -155,7 +155,8 @@ describeUnless(withoutJava ?? withoutTools('curl'), 'clients of Spring Cloud Con
         const reload = ['--reload', `curl -fsS -X POST http://127.0.0.1:${port}/actuator/refresh`];
         const health = ['--health', `http://127.0.0.1:${port}/health`, '--health-timeout', '30s'];
         const instance = `boot-${version.boot}`;
-        const started = await project.startAgent('--instance', instance, ...reload, ...health);
+        // Each version is its own app. An agent that is stopped in its turn would block the reloads of the next one.
+        const started = await project.startAgent('--app', instance, '--instance', instance, ...reload, ...health);
         const url = `${started.url}/spring`;
         agent = started.program;
         service = await SpringBootService.start({ ...optionsFor(url, logbackAt(url)), port });
@@ -201,7 +202,8 @@ describeUnless(withoutJava ?? withoutTools('curl'), 'clients of Spring Cloud Con
 
       it('halts the rollout of a candidate that fails its health check, and returns to the published value', async () => {
         const published = await project.get('orders');
-        const { state, reason } = await project.rollOut({ orders: ordersWith(0) });
+        // The candidate differs for each version, because a halted one cannot be repeated without consent.
+        const { state, reason } = await project.rollOut({ orders: { ...ordersWith(0), 'tried-on': version.boot } });
         expect({ state, reason }).toEqual({ state: 'halted', reason: expect.stringMatching(/health/) });
         expect(service.program.output).toContain('loaded pool size 0\n');
         await service.untilShopHas('poolSize', poolSize);
