@@ -14,6 +14,11 @@ function publishWithErrors(errorShare: number, seconds: number): number {
   return index;
 }
 
+/** Records that the instance "a" has failed to start with this change in its turn. */
+function failRestart(index: number): void {
+  project.failedRestarts = [{ app: 'web', instance: 'a', key: 'checkout', index, kind: 'crash', at: project.now }];
+}
+
 const statesOf = (...indexes: number[]): unknown[] => indexes.map((index) => project.healthOf(index)?.state);
 
 describe('reported failures', () => {
@@ -107,9 +112,7 @@ describe('reported failures', () => {
   it('sees no recovery from a failed start until that instance works again', () => {
     const bad = publishWithErrors(0, 5);
     project.end(project.processes[0]!, { hasLeft: true });
-    project.failedRestarts = [
-      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
-    ];
+    failRestart(bad);
     project.run(20);
     project.failedRestarts = [];
     publishWithErrors(0, 90);
@@ -122,9 +125,7 @@ describe('reported failures', () => {
   it('sees no recovery while a supervisor keeps a failed instance down, although a new one works', () => {
     const bad = publishWithErrors(0, 5);
     project.end(project.processes[0]!, { hasLeft: true });
-    project.failedRestarts = [
-      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
-    ];
+    failRestart(bad);
     project.awaitedInstances = [{ app: 'web', instance: 'a', hasFailed: true }];
     project.run(20);
     project.failedRestarts = [];
@@ -139,9 +140,7 @@ describe('reported failures', () => {
   it('sees the recovery if a failed instance was replaced long before its stop has ended', () => {
     const bad = publishWithErrors(0, 5);
     project.end(project.processes[0]!, { hasLeft: true });
-    project.failedRestarts = [
-      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
-    ];
+    failRestart(bad);
     project.run(20);
     project.start('new');
     publishWithErrors(0, 60);
@@ -153,9 +152,7 @@ describe('reported failures', () => {
 
   it('sees no recovery while a connected instance has failed to start without a turn', () => {
     const bad = publishWithErrors(0, 5);
-    project.failedRestarts = [
-      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
-    ];
+    failRestart(bad);
     project.run(20);
     project.failedRestarts = [];
     project.awaitedInstances = [{ app: 'web', instance: 'idle', hasFailed: true }];
@@ -166,9 +163,7 @@ describe('reported failures', () => {
 
   it('lets a new leader see no recovery from a failed start in its first minute', () => {
     const bad = publishWithErrors(0, 5);
-    project.failedRestarts = [
-      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
-    ];
+    failRestart(bad);
     project.run(20);
     project.ledger = undefined;
     project.failedRestarts = [];
@@ -182,9 +177,7 @@ describe('reported failures', () => {
     project.start('c');
     const bad = project.publish();
     project.run(5);
-    project.failedRestarts = [
-      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
-    ];
+    failRestart(bad);
     let agent = project.processes[0]!;
     for (let crash = 0; crash < 10; crash++) {
       project.end(agent, { hasLeft: false });

@@ -68,6 +68,15 @@ describe('the trial of new values', () => {
     expect(app.askAll('cd')).toEqual([]);
   });
 
+  it('does not begin again if the first instance is only missing from an early survey', () => {
+    const { connected } = app.prove();
+    app.connected = connected.filter(({ instance }) => instance !== 'a');
+    expect(app.ask('b')).toBe('waiting');
+    app.connected = connected;
+    app.now += 30_000;
+    expect(app.askAll('bcd')).toHaveLength(2);
+  });
+
   it('holds a further edit, which may still have the untested value, but not an undo', () => {
     app.prove();
     app.publish('env');
@@ -279,7 +288,9 @@ describe('an app that is worse after its first restart', () => {
     app.report('a', 'healthy', { values: { index: app.index, candidates } });
     app.now += 60_000;
     app.work = { provenIndex: 0, recoveredAt: app.now };
-    expect([app.ask('b', { keys }), app.ask('c', { keys, candidates })]).toEqual(['stopped', 'granted']);
+    expect(app.ask('b', { keys })).toBe('stopped');
+    expect(app.state.round.outage?.changes).toMatchObject([{ key: 'env' }]);
+    expect(app.ask('c', { keys, candidates })).toBe('granted');
   });
 
   it('stays stopped if a staged fix follows an edit that has not helped', () => {
