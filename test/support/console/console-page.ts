@@ -159,9 +159,13 @@ export class ConsoleUser {
 
   #listen(page: Page): void {
     page.on('console', (message) => {
+      const { url } = message.location();
       // Browsers log every failed readiness check. On a busy machine that is not the page's fault.
-      if (message.location().url.endsWith('/ready')) return;
-      if (message.type() === 'error' || message.type() === 'warning') this.browserErrors.push(message.text());
+      if (url.endsWith('/ready')) return;
+      // An open deletion dialog refetches its preview, and that request can reach the node after the deletion.
+      if (url.endsWith('?dryRun=true') && message.text().includes('404')) return;
+      if (message.type() === 'error' || message.type() === 'warning')
+        this.browserErrors.push(`${message.text()} at ${url}`);
     });
     page.on('pageerror', (error) => this.browserErrors.push(String(error)));
   }

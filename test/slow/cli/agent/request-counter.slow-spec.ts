@@ -39,7 +39,9 @@ async function startAgent(commandFor: (port: number) => readonly string[]) {
   const agent = Supervisor.start(shell, ['agent', ...identity, ...options, '--', ...commandFor(port)]);
   const isCounted = async (): Promise<boolean> => {
     const preview = world.asAdmin('post', `/v1/projects/${fixture.project.id}/rollout-previews`);
-    return (await preview.send({ keys: ['env'], unstaged: true }).expect(200)).body.countsWork === true;
+    const { body } = await preview.send({ keys: ['env'], unstaged: true }).expect(200);
+    // The counter appears before the service listens, and an instance takes part only once it has been healthy.
+    return body.countsWork === true && body.instanceCount === 1;
   };
   return { shell, port, agent, isCounted };
 }
@@ -47,7 +49,7 @@ async function startAgent(commandFor: (port: number) => readonly string[]) {
 async function expectHalt(commandFor: (port: number) => readonly string[]): Promise<void> {
   const { shell, port, agent, isCounted } = await startAgent(commandFor);
   await agent.waitForOutput('Counting the requests of the service.');
-  await eventually('the node knows that requests are counted', isCounted);
+  await eventually('the service can take part, and its requests are counted', isCounted);
   let hasEnded = false;
   const rollout = shell.cg('set', 'env#/MODE', 'broken', '--stages', '100%/60s').finally(() => (hasEnded = true));
   while (!hasEnded) await Promise.all([requestPath(port, '/work'), wait(20)]);

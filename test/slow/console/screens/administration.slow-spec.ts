@@ -14,7 +14,7 @@ describeConsole('administration in the console', () => {
   beforeEach(async () => {
     project = await world.aProject();
   });
-  afterEach(() => expect(user.browserErrors).toEqual([]));
+  afterEach(() => expect(user.browserErrors.splice(0)).toEqual([]));
 
   const button = (name: string, on = page): Locator => on.getByRole('button', { name, exact: true });
   const inDialog = (name: string, on = page): Locator =>

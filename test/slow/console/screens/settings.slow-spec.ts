@@ -18,7 +18,7 @@ describeConsole('settings in the console', () => {
       (await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name }).expect(201)).body.id;
     ids = [project.id, await create('staging'), await create('production')];
   });
-  afterEach(() => expect(user.browserErrors).toEqual([]));
+  afterEach(() => expect(user.browserErrors.splice(0)).toEqual([]));
 
   const link = (name: string): Locator => page.getByRole('link', { name, exact: true });
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
