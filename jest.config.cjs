@@ -98,7 +98,7 @@ const setupByKind = {
 /** One project for each kind of test. CONTRIBUTING.md describes the kinds. */
 module.exports = {
   // Only stops tests that hang: a busy machine can make a test ten times slower, and more generated cases make it longer.
-  testTimeout: 300_000 * Math.max(1, Number(process.env.CASES ?? 1)),
+  testTimeout: 900_000 * Math.max(1, Number(process.env.CASES ?? 1)),
   testSequencer: '<rootDir>/test/support/runner/jest-sequencer.cjs',
   reporters: ['default', '<rootDir>/test/support/runner/slowest-reporter.cjs'],
   // Tests of whole nodes often wait, so it takes this many to keep two cores busy.

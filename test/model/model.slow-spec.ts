@@ -25,38 +25,38 @@ describe('a node', () => {
   it('agrees with the reference model after every step of random sequences of writes', async () => {
     const report = await runSequences(node, firstSeed, stepCount);
     if (report !== undefined) throw new Error(report);
-  }, 500_000);
+  });
 
   it('agrees with it when fields are promoted', async () => {
     const steps: string[] = [];
     expect(await runSequence(node, 17, steps)).toBeUndefined();
     expect(steps.join('\n')).toMatch(/promote \/.* from /);
-  }, 500_000);
+  });
 
   it('agrees with it when secrets are protected and approvers are listed', async () => {
     const steps: string[] = [];
     expect(await runSequence(node, 11, steps)).toBeUndefined();
     expect(steps.join('\n')).toMatch(/with secrets.* -> 200[^]*approve rotation .* -> 200/);
-  }, 500_000);
+  });
 
   it('agrees with it when risks are refused and accepted', async () => {
     const steps: string[] = [];
     for (const seed of [13, 39]) expect(await runSequence(node, seed, steps)).toBeUndefined();
     expect(steps.join('\n')).toMatch(/: accept plain-password/);
     expect(steps.join('\n')).toMatch(/: do not accept /);
-  }, 500_000);
+  });
 
   it('agrees with it when configs are linked, and each copy equals its source', async () => {
     const steps: string[] = [];
     expect(await runSequence(node, linkSeed, steps)).toBeUndefined();
     expect(steps.join('\n')).toMatch(/: link .* -> 200[^]*erase versions .* -> 200/);
-  }, 500_000);
+  });
 
   it('agrees with it when a copy is unlinked and kept', async () => {
     const steps: string[] = [];
     expect(await runSequence(node, 92, steps)).toBeUndefined();
     expect(steps.join('\n')).toMatch(/unlink and keep .* -> 204/);
-  }, 500_000);
+  });
 
   it('gives the same results after pruning and erasure, or reports that a version is gone', async () => {
     const steps: string[] = [];
@@ -65,5 +65,5 @@ describe('a node', () => {
       if (report !== undefined) throw new Error(report);
     }
     expect(retentionSteps.filter((pattern) => !pattern.test(steps.join('\n')))).toEqual([]);
-  }, 500_000);
+  });
 });

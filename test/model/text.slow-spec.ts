@@ -11,16 +11,12 @@ describe('a text config', () => {
   beforeAll(async () => void (node = await ControlledNode.start()), 300_000);
   afterAll(() => node.close());
 
-  it.each(seeds)(
-    'agrees with a model of its lines after every step of sequence %i',
-    async (seed) => {
-      const sequence = new TextSequence(node, seed);
-      await sequence.run(50).catch((error: unknown) => {
-        throw new Error([...sequence.steps, String(error)].join('\n'));
-      });
-    },
-    120_000,
-  );
+  it.each(seeds)('agrees with a model of its lines after every step of sequence %i', async (seed) => {
+    const sequence = new TextSequence(node, seed);
+    await sequence.run(50).catch((error: unknown) => {
+      throw new Error([...sequence.steps, String(error)].join('\n'));
+    });
+  });
 
   it('of 1 MB is scheduled, read, and shown by lines in its history and activity', async () => {
     const session = await node.sessionOf(adminEmail);

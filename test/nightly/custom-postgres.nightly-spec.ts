@@ -12,8 +12,6 @@ const withoutCondaForge = existsSync(condaForge)
   ? undefined
   : `conda-forge's PostgreSQL 18 is not installed in ${condaForge}`;
 
-jest.setTimeout(600_000);
-
 describe('POSTGRES_DIR', () => {
   const directory = temporaryDirectory();
   let node: NodeProcess | undefined;

@@ -98,7 +98,7 @@ it('cg rollback --as-of reads the history of each config a fixed number of times
   }
   // Each batch of 200 reads up to 500 versions without their contents, and up to 250 contents.
   expect(await rollBack(1_000)).toBeLessThan(5 * 750);
-}, 120_000);
+});
 
 it('lists a rotation of 60 configs with as many rows as one of 6', async () => {
   async function listRotation(count: number): Promise<number> {

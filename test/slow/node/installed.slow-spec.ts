@@ -69,7 +69,7 @@ describeUnless(withoutTools('bash', 'curl', 'jq', 'npm'), 'the package', () => {
     let installOutput = '';
     beforeAll(async () => {
       installOutput = await installed.run(`mv ${packed.filename} config-guardian.tgz\n${install}`);
-    }, 900_000);
+    });
     afterAll(() => installed.stop());
 
     it('installs without engine or deprecation warnings', () => {

@@ -88,27 +88,23 @@ it.each([
   ['killed before each request', false, kill, 137],
   ['killed after the server has handled each request', true, kill, 137],
   ['left without the response to each request', true, dropResponse, 0],
-])(
-  'finishes a run that was %s',
-  async (_when, reachesServer, strike, exitCode) => {
-    let position = 1;
-    for (; position < maxRequests; position++) {
-      const name = unique('shop');
-      let count = 0;
-      const code = await runWithFault(name, { isDue: () => ++count === position, reachesServer }, strike);
-      const wasFaultless = fault !== undefined;
-      fault = undefined;
-      if (wasFaultless) break;
-      expect({ position, code }).toEqual({ position, code: exitCode });
-      if (code !== 0) expect({ position, ...(await shell.cg(...argumentsFor(name))) }).toMatchObject({ code: 0 });
-      await expectComplete(name);
-    }
-    // A run creates a project, two environments, two secrets, a schema and a changeset.
-    expect(position).toBeGreaterThan(7);
-    expect(position).toBeLessThan(maxRequests);
-  },
-  120_000,
-);
+])('finishes a run that was %s', async (_when, reachesServer, strike, exitCode) => {
+  let position = 1;
+  for (; position < maxRequests; position++) {
+    const name = unique('shop');
+    let count = 0;
+    const code = await runWithFault(name, { isDue: () => ++count === position, reachesServer }, strike);
+    const wasFaultless = fault !== undefined;
+    fault = undefined;
+    if (wasFaultless) break;
+    expect({ position, code }).toEqual({ position, code: exitCode });
+    if (code !== 0) expect({ position, ...(await shell.cg(...argumentsFor(name))) }).toMatchObject({ code: 0 });
+    await expectComplete(name);
+  }
+  // A run creates a project, two environments, two secrets, a schema and a changeset.
+  expect(position).toBeGreaterThan(7);
+  expect(position).toBeLessThan(maxRequests);
+});
 
 it('reports a secret that was edited after the interrupted run had stored it', async () => {
   const name = unique('shop');

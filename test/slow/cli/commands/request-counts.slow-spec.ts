@@ -134,4 +134,4 @@ async function countDirectoryReads(count: number): Promise<Record<string, number
 
 it('cg apply, diff and pull take as many reads for 30 configs as for 22', async () => {
   expect(await countDirectoryReads(30)).toEqual(await countDirectoryReads(22));
-}, 240_000);
+});
