@@ -65,7 +65,7 @@ export const dayMutants: readonly DayMutant[] = [
     'the gate for turns',
     { setup: 'agent-metrics', firstSeed: 2 },
     'safety/turns/rule/gate.rules',
-    "if (mayBeFix(ask) && isFailing(work, ask.instance)) return 'allowed';",
+    "if (mayBeFix(ask) && isUrgent) return 'allowed';",
     "return 'allowed';",
   ),
   without(

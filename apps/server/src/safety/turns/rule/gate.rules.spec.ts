@@ -129,6 +129,15 @@ it('pauses the restarts during a suspicion, and continues after it', () => {
   expect(app.askAll('bcd')).toHaveLength(2);
 });
 
+it('tries a change on one instance during a suspicion, because the others may only have cold starts', () => {
+  setTrouble('suspected', 'abc');
+  app.publish('env');
+  app.prove();
+  expect(app.askAll('bc')).toEqual([]);
+  setTrouble('worse', 'abc');
+  expect(app.askAll('bc')).toEqual(['b', 'c']);
+});
+
 it('gives a fix to the failing instance, although it was published before the first request failed', () => {
   app.prove().publish('env');
   setTrouble('worse', 'a');

@@ -179,7 +179,9 @@ const mayBeFix = (ask: GateAsk): boolean => ask.followsTrouble || ask.isUndo || 
 /** Decides whether the app's work permits a turn for this ask. The first rule that applies decides. */
 export function checkGate(app: AppTurns, ask: GateAsk, work: AppWork, now: number): Permission {
   const { round } = app;
-  if (mayBeFix(ask) && isFailing(work, ask.instance)) return 'allowed';
+  // A mere suspicion can rest on cold starts, whose instances would all get an untested change.
+  const isUrgent = isFailing(work, ask.instance) && work.trouble?.state !== 'suspected';
+  if (mayBeFix(ask) && isUrgent) return 'allowed';
   const asksForFailedValue = ask.changes.some((change) => round.outage?.changes.some((it) => isSameChange(it, change)));
   // The value that a withdrawn candidate had replaced can be the one that fails.
   if (ask.isKnownGood) return asksForFailedValue ? 'stopped' : 'allowed';
