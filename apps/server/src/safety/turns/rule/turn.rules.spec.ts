@@ -376,6 +376,16 @@ describe('a holder without a result', () => {
     expect(app.ask('b', { maxUnavailable: '1' })).toBe('waiting');
   });
 
+  it('counts as failed from its latest start, if it has returned and failed before the withdrawal', () => {
+    const app = new App();
+    app.ask('a', { candidates: app.startRollout() });
+    app.watch(30, []);
+    app.now += 600_000;
+    app.report('a', 'failed', { client: 'successor' });
+    app.attempts.clear();
+    expect(app.describe([listed('b')])?.text).toBe('Waiting for a (failed to start)');
+  });
+
   it('loses its turn, but still counts as failed, when its candidate is withdrawn', () => {
     const app = new App();
     app.ask('a', { candidates: app.startRollout() });

@@ -212,8 +212,11 @@ export const replaceTurn = (app: AppTurns, turn: Turn, next: Turn): AppTurns => 
 /** Ends a stop whose holder has died without a report, as when it ran out of memory. It still counts as a failed start. */
 export function withoutLostHolder(app: AppTurns, turn: Turn): AppTurns {
   const { instance, stop } = turn;
-  const others = app.round.failedStarts?.filter((failed) => failed.instance !== instance) ?? [];
-  const failedStarts = [...others, { instance, at: stop?.lastSeenAt ?? turn.grantedAt }];
+  const known = app.round.failedStarts ?? [];
+  const others = known.filter((failed) => failed.instance !== instance);
+  // The holder may have returned since, and reported a failed start.
+  const reportedAt = known.find((failed) => failed.instance === instance)?.at ?? 0;
+  const failedStarts = [...others, { instance, at: Math.max(reportedAt, stop?.lastSeenAt ?? turn.grantedAt) }];
   return { ...withoutTurn(app, turn), round: { ...app.round, failedStarts } };
 }
 
