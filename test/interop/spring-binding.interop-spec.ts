@@ -16,8 +16,6 @@ import {
 } from './spring-repositories/generate-repository';
 import { type SpringConfigServer, startSpringConfigServer, withoutJava } from './tools/spring-config-server';
 
-jest.setTimeout(15 * 60_000);
-
 const serverVersions = ['4.3.1', '5.1.1'] as const;
 const [firstCheckout] = serverVersions;
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);

@@ -13,8 +13,6 @@ import { describeUnless, machineLimit, type SkipReason } from '../support/runner
 import { aWorld, type TestProject, type World } from '../support/node/world';
 import { type SpringConfigServer, startSpringConfigServer, withoutJava } from './tools/spring-config-server';
 
-jest.setTimeout(15 * 60_000);
-
 const { basicAuth, encryptKey, searchPaths } = hardCases;
 const credentials = { SPRING_CLOUD_CONFIG_USERNAME: basicAuth.user, SPRING_CLOUD_CONFIG_PASSWORD: basicAuth.password };
 

@@ -10,8 +10,6 @@ import { springVersions } from '../clients/spring-boot-service';
 import { GreetingProject } from '../sdks/greeting-project';
 import { Launcher } from './launcher';
 
-jest.setTimeout(15 * 60_000);
-
 describeUnless(withoutTools('flock', 'mvn'), 'a Spring Boot application with a fallback file', () => {
   let directory: string;
   let node: NodeProcess;

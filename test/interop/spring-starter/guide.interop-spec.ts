@@ -11,8 +11,6 @@ import { springVersions } from '../clients/spring-boot-service';
 import { fastJvmStart, installFromCondaForge } from '../tools/install';
 import { codeBlock, page, pomWithDocumentedDependency } from './java-guide';
 
-jest.setTimeout(15 * 60_000);
-
 /** The guide leaves its service running. This lets it write the cache before the shell stops it, and keeps the key. */
 const prepareShell = shellStep(`
   export MAVEN_OPTS='${fastJvmStart.join(' ')}'

@@ -17,8 +17,6 @@ import { generateRepository } from '../spring-repositories/generate-repository';
 import { fullShopLibraries } from './class-paths';
 import { type Application, Launcher, type Properties, variants } from './launcher';
 
-jest.setTimeout(15 * 60_000);
-
 const shortStage = [{ percent: 100, seconds: 5 }];
 
 describeUnless(withoutTools('flock', 'mvn'), 'the Spring Boot starter', () => {
