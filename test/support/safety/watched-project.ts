@@ -53,7 +53,7 @@ export class WatchedProject {
   readonly processes: ScriptedProcess[] = [];
   readonly windows = new Map<number, HealthWindow>();
   readonly transitions: Transition[] = [];
-  readonly noted = new NotedChanges();
+  noted = new NotedChanges();
   /** The value of "checkout". */
   content = 'initial';
   readonly #changes: NotedChange[] = [];

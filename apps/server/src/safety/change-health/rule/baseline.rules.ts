@@ -82,13 +82,14 @@ export function carryOverBaselines(previous: HealthWindow, startedAt: number): r
 }
 
 /**
- * Returns a process's counts from before the window. A process that predates a restart may have a `baseline`: the
- * counts that it sent while it was waiting for that restart. Those take precedence.
+ * Returns a process's counts from before the window. A process that has waited for a restart may have a `baseline`: the
+ * counts that it sent in that time. Those take precedence. A process that ended before the change waited for other
+ * values, and may have failed because it lacked them.
  */
 function earlierCountsOf(process: WatchedProcess, { window, restarts }: AppContext): Counters | undefined {
-  const { report, baseline, startedAt } = process;
-  const predatesRestart = restarts.some(({ at }) => startedAt < at);
-  if (baseline && predatesRestart) return baseline;
+  const { report, baseline, startedAt, lastSeenAt } = process;
+  const hasWaited = restarts.some(({ at, change }) => startedAt < at && change.at <= lastSeenAt + clockToleranceMs);
+  if (baseline && hasWaited) return baseline;
   return report?.window === window.id ? report.counters?.before : undefined;
 }
 

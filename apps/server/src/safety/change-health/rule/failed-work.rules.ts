@@ -225,12 +225,15 @@ function stepRun(
   // The shortfall is the failed work beyond what the baseline allows.
   const isFailing = all.shortfall > 0 || scoreSamples(signal, newest, context.app).shortfall > 0;
   if (!isFailing) return run && { ...run, goodCount: run.goodCount + countGoodEvents(scorecard, context, step) };
+  const isCold = (run?.isCold ?? true) && !hasWarmFailure(signal, context, step);
+  // As in `restartColdRun`, a cold start must not date a failure before the new values that have just arrived.
+  const latestOnsetAt = isCold && step.hasNewChange ? context.now : step.until;
   return {
-    onsetAt: run?.onsetAt ?? inheritedSuspicionOf(context) ?? step.until,
+    onsetAt: run?.onsetAt ?? inheritedSuspicionOf(context) ?? latestOnsetAt,
     lastBadAt: step.until,
     badCount: (run?.badCount ?? 0) + all.work.bad,
     goodCount: 0,
-    isCold: (run?.isCold ?? true) && !hasWarmFailure(signal, context, step),
+    isCold,
     workByChange: addWorkByChange(run, scorecard, context, step),
   };
 }
@@ -245,12 +248,12 @@ function countGoodEvents({ signal, group }: Scorecard, { app }: AppContext, { ne
   return shortfall > 0 ? 0 : work.all;
 }
 
-const isCold = ({ process, from, at }: NewWork): boolean => mayBeCold(process, { from, to: at });
+const isColdWork = ({ process, from, at }: NewWork): boolean => mayBeCold(process, { from, to: at });
 
 export const hasWarmFailure = (signal: string, { app }: AppContext, { judgedWork }: TrackStep): boolean =>
   scoreWork(
     signal,
-    judgedWork.filter((item) => !isCold(item)),
+    judgedWork.filter((item) => !isColdWork(item)),
     app,
   ).shortfall > 0;
 
@@ -268,7 +271,7 @@ function addWorkByChange(
         const count = item.work.counts[signal] ?? noCount;
         if (mayHaveChange(item.values, change)) totals.with = addCounts(totals.with, count);
         // A cold start does not show that the app fails without the change.
-        else totals.without = addCounts(totals.without, isCold(item) ? { ...count, bad: 0 } : count);
+        else totals.without = addCounts(totals.without, isColdWork(item) ? { ...count, bad: 0 } : count);
       }
       return [change.index, totals];
     }),

@@ -10,6 +10,7 @@ import { affectsWholeApp } from './failure-kinds.rules';
 import { maxOfferedKeyBytes } from './noted-changes';
 import { hasChange, valuesOf } from './running-values.rules';
 import { countsRequests } from './samples.rules';
+import { indexesOf } from './suspects.rules';
 import {
   type HealthWindow,
   isOngoing,
@@ -45,10 +46,16 @@ export function findLastGoodIndexes(window: HealthWindow, app: string): Readonly
   return indexes;
 }
 
+const selectRolledOut = (
+  { app, rolledOutIndexes }: LastGood,
+  changes: readonly NotedChange[],
+): readonly NotedChange[] =>
+  changes.filter(({ index, testedIn }) => testedIn?.includes(app) || rolledOutIndexes?.includes(index));
+
 /** Returns the app's untested changes at the beginning of a step. `readChanges` are the window's changes that it uses. */
 export function findUntested(lastGood: LastGood, readChanges: readonly NotedChange[]): readonly UntestedChange[] {
   const newChanges = readChanges.filter(({ index }) => index > lastGood.index);
-  const rolledOut = newChanges.filter(({ testedIn }) => testedIn?.includes(lastGood.app));
+  const rolledOut = selectRolledOut(lastGood, newChanges);
   // A rollout also tests the earlier changes of its configs.
   const wasRolledOut = (change: NotedChange): boolean =>
     rolledOut.some(({ index, keys }) => index >= change.index && change.keys.every((key) => keys.includes(key)));
@@ -107,10 +114,14 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   const fixIndex = Math.max(0, ...app.failures.filter(affectsWholeApp).map(({ recoveredAfter = 0 }) => recoveredAfter));
   // A younger change is examined again in the next step, because the app may not have reported its use yet.
   const examined = changes.findLast(({ at }) => now - at >= minTestMs);
+  const previous = lastGoodOf(window, app.app);
+  const index = Math.max(previous.index, examined?.index ?? 0, fixIndex);
+  const rolledOut = selectRolledOut(previous, changes).filter((change) => change.index > index);
   return {
     app: app.app,
-    index: Math.max(lastGoodOf(window, app.app).index, examined?.index ?? 0, fixIndex),
+    index,
     untested: selectStillUntested(addUntested(untested, unlisted), { fixIndex, signsSince }, context),
+    rolledOutIndexes: rolledOut.length > 0 ? indexesOf(rolledOut) : undefined,
   };
 }
 

@@ -136,6 +136,18 @@ describe('a restart', () => {
     expect(project.window.id).toBeGreaterThan(index);
   });
 
+  it('takes no baseline from a process that failed, and ended before the change', () => {
+    project.endAll({ hasLeft: true });
+    const failing = project.start('c', { startupContent: 'halted candidate', shares: { errors: 1 } });
+    project.run(100);
+    project.end(failing, { hasLeft: true });
+    project.run(10);
+    const index = publish('new', 2);
+    project.start('c', { startupContent: 'new', shares: { errors: 1 } });
+    project.run(35);
+    expect(statesOf(index)).toEqual(['worse']);
+  });
+
   it('names every change that it first used, if the new processes crash', () => {
     const first = publish('bad', 700);
     const second = publish('bad and more', 700);

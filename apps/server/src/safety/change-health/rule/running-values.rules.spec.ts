@@ -1,5 +1,6 @@
 import { type ScriptedProcess, WatchedProject } from '../../../../../../test/support/safety/watched-project';
 import { findLastGoodIndexes } from './last-good.rules';
+import { NotedChanges } from './noted-changes';
 import { workingAppsOf } from './window.rules';
 
 interface Instance {
@@ -106,6 +107,19 @@ describe('a change that agents apply', () => {
     const index = publish(45);
     restart(instances[0], index, 1);
     project.run(30);
+    expect(project.healthOf(index)?.state).toBe('worse');
+  });
+
+  it('is worse although a rollout has picked the failing instance, which has yet to restart for it', () => {
+    const index = publish(5);
+    restart(instances[0], index);
+    // The agent counts the requests of its service.
+    const { agent, service } = instances[0];
+    service.isIdle = true;
+    project.run(60);
+    Object.assign(project, { hasCandidate: true, rolloutStartedAt: project.now });
+    Object.assign(agent, { isIdle: false, shares: { errors: 1 } });
+    project.run(35);
     expect(project.healthOf(index)?.state).toBe('worse');
   });
 
@@ -246,4 +260,15 @@ it('suspects no change that a rollout has tested', () => {
   project.errorShare = 1;
   project.run(30);
   expect(project.transitions).toMatchObject([{ failure: { suspects: [], lessLikely: [1_000] } }]);
+});
+
+it('does not restore the value that a rollout has replaced, although a new leader has forgotten that rollout', () => {
+  const rolledOut = { index: 1_000, at: project.now, keys: ['limits'] };
+  project.noted.note({ ...rolledOut, testedIn: ['web'] });
+  project.run(20);
+  project.noted = new NotedChanges();
+  project.noted.note(rolledOut);
+  project.noted.note({ index: 1_001, at: project.now, keys: ['banner'] });
+  project.run(10);
+  expect([...findLastGoodIndexes(project.ledger!.window, 'web')]).toEqual([]);
 });

@@ -87,9 +87,7 @@ export function takeSamples(context: AppContext, previousReports: LastReports): 
     return { ...item, values, isBehind: indexOf(values) < newestIndex };
   });
   // A failure with a rollout's candidate is no evidence against the published values. The rollout judges it.
-  const judgedWork = newWork.filter(
-    ({ process, from, at }) => !isInRollout(process, at) && !hadCandidate(process, from),
-  );
+  const judgedWork = newWork.filter((item) => !mayHaveUsedCandidate(item));
   const samples = toSamples(judgedWork, indexOf, context);
   const until = Math.max(window.startedAt, ...judgedWork.map(({ at }) => at));
   const goodWork = newWork.flatMap((item) => toGoodWork(item, changes));
@@ -136,6 +134,12 @@ export function sumRequests(items: readonly NewWork[]): Count {
 }
 
 const hadCandidate = (process: AppProcess, at: number): boolean => Boolean(loadAt(process, at)?.candidates.length);
+
+/** An agent's report has the load that did the work, so a candidate that still waits for its turn had no part in it. */
+function mayHaveUsedCandidate({ process, from, at }: NewWork): boolean {
+  if (hadCandidate(process, from)) return true;
+  return process.isAgent && process.loads ? hadCandidate(process, at) : isInRollout(process, at);
+}
 
 type ReportedWork = Omit<NewWork, 'values' | 'isBehind'>;
 

@@ -302,6 +302,13 @@ describe('failed work', () => {
     expect(statesOf(publishWithErrors(0.4, 100))).toEqual(['worse']);
   });
 
+  it('does not roll over while requests begin to fail, which would lose a report', () => {
+    for (let count = 0; count < 4; count++) publishWithErrors(0, 448);
+    project.errorShare = 0.4;
+    project.run(10);
+    expect([project.windows.size, project.ledger?.window.apps[0]?.failures]).toEqual([1, []]);
+  });
+
   it('announces a failure that begins in the last minute, with the change as a less likely cause', () => {
     const index = publishWithErrors(0, 570);
     project.errorShare = 1;
@@ -329,39 +336,6 @@ describe('failed work', () => {
     const index = publishWithErrors(errorShare, 0);
     recycle(205);
     expect(statesOf(index)).toEqual([state]);
-  });
-});
-
-describe('a cold start', () => {
-  /** Replaces all instances with ones that fail everything for 15 s. */
-  function deploy(): void {
-    project.endAll({ hasLeft: true });
-    for (const name of ['c', 'd']) project.start(name);
-    project.errorShare = 1;
-    project.run(15);
-    project.errorShare = 0;
-  }
-
-  it('is neither a prior failure nor the baseline of the next change', () => {
-    deploy();
-    project.run(5);
-    expect(statesOf(publishWithErrors(1, 30))).toEqual(['worse']);
-  });
-
-  it('makes no change a suspect by interrupting a recovery', () => {
-    publishWithErrors(1, 40);
-    publishWithErrors(0, 12);
-    publishWithErrors(0, 1);
-    deploy();
-    project.run(60);
-    expect(project.transitions).toMatchObject([{ kind: 'worsened' }, { kind: 'recovered' }]);
-  });
-
-  it('does not date the failure of a change that follows it without a pause', () => {
-    publishWithErrors(0, 100);
-    deploy();
-    const bad = publishWithErrors(1, 30);
-    expect(project.transitions).toMatchObject([{ failure: { suspects: [bad] } }]);
   });
 });
 

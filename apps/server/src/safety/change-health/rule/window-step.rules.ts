@@ -424,7 +424,7 @@ function isNeededForRecovery(window: HealthWindow): boolean {
   return awaitsRecovery || showsRecovery;
 }
 
-function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-over' | 'close' {
+function decideEnd({ window, watchedSince, apps: ledgers }: WindowLedger): 'continue' | 'roll-over' | 'close' {
   const { observedUntil: now, startedAt, lastChange, apps, restarts = [], lastGood = [] } = window;
   if (isNeededForRecovery(window)) return 'continue';
   // A new leader needs time to find failures again.
@@ -437,9 +437,10 @@ function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-o
     const awaitsVerdict = suspectedSince !== undefined && suspectedSince <= closesAt;
     return awaitsVerdict && now < closesAt + maxOvertimeMs ? 'continue' : 'close';
   }
-  // A suspicion delays the roll-over, because the successor would not count the crashes that it rests on. So does
-  // a change that is being tested, whose work would be lost.
+  // Any sign of a failure delays the roll-over, because the successor would miss the crashes so far and the work since
+  // the last reports. So does a change that is being tested, whose work would be lost.
+  const hasSigns = apps.some((app) => signsSinceOf(app, ledgers.get(app.app) ?? newAppLedger) !== undefined);
   const isTesting = lastGood.some(({ untested }) => untested.some(({ isPending }) => !isPending));
-  const delayMs = suspectedSince !== undefined || isTesting ? maxOvertimeMs : 0;
+  const delayMs = hasSigns || isTesting ? maxOvertimeMs : 0;
   return now >= startedAt + rollOverMs + delayMs ? 'roll-over' : 'continue';
 }
