@@ -119,7 +119,7 @@ export class Config {
   source: Config | undefined;
   /** By the consumer's config with the same key. */
   readonly shares = new Map<Config, Share>();
-  /** The versions that an emergency change of its source, or an emergency unlink, has added. */
+  /** The versions that an emergency has added without a write: by a rotation, an unlink, or a change of its source. */
   readonly emergencyVersions: number[] = [];
   /** A copy has the secrets of its source. */
   readonly resolve = (name: string): string | undefined => (this.source ?? this).project.resolve(name);
@@ -185,8 +185,8 @@ export class Config {
   ): void {
     const { content: before, baseVersion: baseBefore } = this;
     this.versions.push({ at, content: after, baseVersion: 0, origin });
-    if (isRotation) return;
     if (isEmergency) this.emergencyVersions.push(this.version);
+    if (isRotation) return;
     const previous = { before, permanentBefore: before, baseBefore, taken: [] };
     this.writes.push({ config: this, after, at, version: this.version, baseVersion: 0, undoableForMs: 0, ...previous });
   }
@@ -473,15 +473,16 @@ export class Model {
   }
 
   /** Repeating the current value only halts its rotations, unless it discards a kept value. */
-  setSecret(project: Project, name: string, value: string, { keeps }: { readonly keeps: boolean }): void {
+  setSecret(project: Project, name: string, value: string, { keeps = false, isEmergency = false }): void {
     const kept = project.keptSecrets.get(name);
     const discardsKept = !keeps && kept !== undefined && this.now - kept.at < keptForMs;
-    if (project.secrets.get(name) !== value || discardsKept) return this.putSecret(project, name, value, { keeps });
+    if (project.secrets.get(name) !== value || discardsKept)
+      return this.putSecret(project, name, value, { keeps, isEmergency });
     for (const rotation of project.rotations) if (rotation.secret === name) rotation.halt();
   }
 
   /** A rotation gives each config that refers to the secret a new version, but is not a write. */
-  putSecret(project: Project, name: string, value: string, { keeps = false } = {}): void {
+  putSecret(project: Project, name: string, value: string, { keeps = false, isEmergency = false } = {}): void {
     const previous = project.secrets.get(name);
     this.#noteSecretWrite(project, name);
     if (keeps && previous)
@@ -489,7 +490,8 @@ export class Model {
     project.secrets.set(name, value);
     const users = project.ownConfigs.filter(({ content }) => content?.['/password'] === name);
     for (const { content, baseVersion, versions } of users) versions.push({ at: this.now, content, baseVersion });
-    for (const copy of users.flatMap(({ copies }) => copies)) copy.follow(this.now, { isRotation: true });
+    if (isEmergency) for (const config of users) config.emergencyVersions.push(config.version);
+    for (const copy of users.flatMap(({ copies }) => copies)) copy.follow(this.now, { isRotation: true, isEmergency });
     if (users.length > 0) this.activity.push({ writes: [], projects: projectsReachedBy(users) });
   }
 

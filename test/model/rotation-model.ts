@@ -130,13 +130,13 @@ export class Rotation {
   finish(intent: Intent): void {
     if (!this.isActive) refuse('no rollout');
     if (this.project.requiresStages && !isAllowedEmergency(intent)) refuse('needs all stages');
-    this.#publish();
+    this.#publish(intent.isEmergency);
   }
 
-  #publish(): void {
+  #publish(isEmergency = false): void {
     this.stage = 'published';
     this.rolloutState = undefined;
-    this.model.setSecret(this.project, this.secret, this.value, this.options);
+    this.model.setSecret(this.project, this.secret, this.value, { ...this.options, isEmergency });
   }
 
   halt(): void {

@@ -143,7 +143,7 @@ export const rotationOperations: Readonly<Record<string, Operation>> = {
         [by, 'PUT', path, { value, emergency: 'Leak' }],
         () => {
           if (project.protectsSecrets && !isAllowedEmergency({ by, isEmergency: true })) refuse('needs the admin role');
-          scenario.model.setSecret(project, name, value, { keeps: true });
+          scenario.model.setSecret(project, name, value, { keeps: true, isEmergency: true });
         },
       );
     },
@@ -168,7 +168,7 @@ export const rotationOperations: Readonly<Record<string, Operation>> = {
           if (ageMs >= keptForMs) refuse('the kept value has expired');
           const isInWindow = ageMs < undoWindowMs && kept.wasProtected;
           if (project.protectsSecrets && !isInWindow && !isAllowedEmergency(intent)) refuse('too late');
-          model.putSecret(project, name, kept.value);
+          model.putSecret(project, name, kept.value, { isEmergency: intent.isEmergency === true });
         },
       );
     },
