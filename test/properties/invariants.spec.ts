@@ -8,11 +8,12 @@ import { bytesOf, goldenPath, isEntry, linesOf } from '../golden/golden-log';
 import { createRegistry } from '../support/node/every-feature';
 import { findViolations, invariants, type MachineHistory } from './invariants';
 
+const readGoldenEntries = () => linesOf(readFileSync(goldenPath, 'utf8')).filter(isEntry);
+
 /** Replays the golden log, which covers every table, and returns the machine with its history. */
 function goldenHistory(): { machine: StateMachine; applied: AppliedEntry[] } {
   const machine = new StateMachine(createRegistry());
-  const entries = linesOf(readFileSync(goldenPath, 'utf8')).filter(isEntry);
-  return { machine, applied: entries.map((entry) => machine.apply({ ...entry, data: bytesOf(entry) })) };
+  return { machine, applied: readGoldenEntries().map((entry) => machine.apply({ ...entry, data: bytesOf(entry) })) };
 }
 
 const names = Object.keys(invariants);
@@ -26,9 +27,18 @@ function alter({ machine }: MachineHistory, table: string, change: object): void
   rows.set({ ...row, ...change });
 }
 
-function alterRunningRollout({ machine }: MachineHistory, change: object): void {
-  const running = [...machine.state.of(rollouts).all()].find(({ state }) => state === 'running');
-  machine.state.table(rollouts.name).set({ ...running!, ...change });
+/** Replays the golden log only until a rollout runs, because none does at its end. */
+function alterRunningRollout(change: object): MachineHistory {
+  const machine = new StateMachine(createRegistry());
+  const applied: AppliedEntry[] = [];
+  for (const entry of readGoldenEntries()) {
+    applied.push(machine.apply({ ...entry, data: bytesOf(entry) }));
+    const running = [...machine.state.of(rollouts).all()].find(({ state }) => state === 'running');
+    if (!running) continue;
+    machine.state.table(rollouts.name).set({ ...running, ...change });
+    return { machine, applied };
+  }
+  throw new Error('The golden log starts no rollout.');
 }
 
 const withoutHistory = (applied: readonly AppliedEntry[], table: string, index: number): AppliedEntry[] =>
@@ -113,16 +123,8 @@ describe('the invariants', () => {
       'a changeset is atomic',
       ({ machine, applied }) => ({ machine, applied: withoutHistory(applied, 'config_revisions', 88) }),
     ],
-    [
-      'a candidate of a halted rollout',
-      'candidates exist',
-      (history) => alterRunningRollout(history, { state: 'halted' }),
-    ],
-    [
-      'two rollouts of a config',
-      'a config is in at most one',
-      (history) => alterRunningRollout(history, { requestId: 'twin' }),
-    ],
+    ['a candidate of a halted rollout', 'candidates exist', () => alterRunningRollout({ state: 'halted' })],
+    ['two rollouts of a config', 'a config is in at most one', () => alterRunningRollout({ requestId: 'twin' })],
     [
       'a halted rollout that was published',
       'a halted candidate',
