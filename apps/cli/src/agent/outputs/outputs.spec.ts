@@ -13,6 +13,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { type FileHandle, open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { itUnless, withoutMounts } from '../../../../../test/support/runner/skip-reasons';
@@ -317,6 +318,22 @@ describe('WrittenFolder', () => {
       'a.json already exists and was not created by the agent',
     );
     expect(read('etc/a.json')).toBe('mine');
+  });
+
+  it('keeps the files readable if the disk fails right after the switch', async () => {
+    const output = createFolder();
+    await output.write(valuesOf({ a: '1' }));
+    const handle = await open(folder, 'r');
+    await handle.close();
+    const sync = jest.spyOn(Object.getPrototypeOf(handle) as FileHandle, 'sync').mockImplementation(async () => {
+      if (read('etc/a.json') === '2\n') throw Object.assign(new Error('i/o error'), { code: 'EIO' });
+    });
+    try {
+      await expect(output.write(valuesOf({ a: '2' }))).rejects.toThrow(join(folder, 'etc'));
+    } finally {
+      sync.mockRestore();
+    }
+    expect(read('etc/a.json')).toBe('2\n');
   });
 
   it('keeps all old files if one of the new ones cannot be written', async () => {
