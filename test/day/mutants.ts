@@ -37,7 +37,7 @@ export const dayMutants: readonly DayMutant[] = [
     'older values as controls',
     { setup: 'agent-metrics', firstSeed: 2 },
     'safety/change-health/rule/samples.rules',
-    'isPending: failingIndex === undefined ? isBehind : indexOf(values) !== failingIndex',
+    'isPending: !isScoredOnItsOwn(item)',
     'isPending: false',
   ),
   without(

@@ -20,7 +20,7 @@ export const hasEndedProcesses = ({ signal }: Pick<Failure, 'signal'>): boolean 
   signal === 'losses' || signal === 'exits';
 
 /** Failing responses and ended processes can explain any other failure of work. */
-export const explainsOthers = (failure: Failure): boolean =>
+export const explainsOtherSignals = (failure: Failure): boolean =>
   failure.signal === 'responses' || hasEndedProcesses(failure);
 
 /** For a failure that agents report, `after` counts instances: the `bad` ones out of `all`. */

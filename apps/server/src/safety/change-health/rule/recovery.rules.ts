@@ -13,20 +13,20 @@ import { type Counters, noCounters } from '../../instances/counters.rules';
 import { baselineOf } from '../../judging/baseline.rules';
 import { type Sample, scoreSamples } from '../../judging/debt.rules';
 import { findLosses } from '../../judging/losses.rules';
-import { heardAtOf, isLive, silentAfterMs } from '../../judging/process.rules';
+import { heardAtOf, isLive, type ObservedProcess, silentAfterMs } from '../../judging/process.rules';
 import { isFailureSignal } from '../../judging/signals.rules';
-import { extendStreak, newStreak } from '../../judging/streak.rules';
+import { extendStreak, newStreak, type Streak } from '../../judging/streak.rules';
 import type { AppView } from '../../judging/trial.rules';
 import { noWork, sumWork } from '../../judging/work.rules';
 import { type AppContext, isLeaderNew, listArrivals } from './app-context.rules';
 import { lowerBaseline } from './baseline.rules';
 import { findEndedProcesses, findLatestLost, findMissing, holdersOf } from './ended-processes.rules';
 import { priorFailureShare } from './failed-work.rules';
-import { hasEndedProcesses, explainsOthers, isServiceFailure } from './failure-kinds.rules';
+import { hasEndedProcesses, explainsOtherSignals, isServiceFailure } from './failure-kinds.rules';
 import { failureReportsOf, provesFailure, runningOf } from './reported-failures.rules';
 import { type AppProcess, hasChange, valuesOf } from './running-values.rules';
 import { samplesIn, type StepWork } from './samples.rules';
-import { type Failure, isBlamed, isOngoing, reportMs, wasFailingAt, type WatchedApp, watchMs } from './window.rules';
+import { type Failure, isOngoing, reportMs, wasFailingAt, type WatchedApp, watchMs } from './window.rules';
 
 /** The good work of a failed signal, summed over the app. */
 interface AppStreak {
@@ -45,6 +45,9 @@ export type Streaks = ReadonlyMap<string, AppStreak>;
  */
 const minStreakMs = 1.5 * reportMs;
 
+/** Half of the share from which a signal counts as failing, so that an app near that limit does not flap. */
+const maxRecoveredShare = priorFailureShare / 2;
+
 /** Adds the work of this step to the streak of each failing signal. A signal whose work still fails has none. */
 export function stepStreaks(previous: Streaks, app: WatchedApp, view: AppView, work: StepWork): Streaks {
   const streaks = new Map<string, AppStreak>();
@@ -59,35 +62,61 @@ export function stepStreaks(previous: Streaks, app: WatchedApp, view: AppView, w
 function stepStreak(
   previous: AppStreak | undefined,
   failure: Failure,
-  { app, now }: AppView,
+  view: AppView,
   { samples, until: newestReportAt }: StepWork,
 ): AppStreak | undefined {
-  const { signal, group, after: countsInFailure } = failure;
+  const { signal, group } = failure;
   const ofGroup = samplesIn(samples, group);
   // If the failed group has no reports, as when its instances were replaced, the whole app's work counts.
   const counters = (ofGroup.length > 0 ? ofGroup : samples).map(({ work }) => work);
   const { all, bad, seconds } = sumWork(signal, [previous?.total ?? noCounters, ...counters]);
-  // A failure without suspects may have begun before the window, so that the baseline includes and excuses it. The app
-  // must then also stay at or below half of `priorFailureShare`, from which a signal counts as failing before a change.
-  // Refusals and latency are exempt, because they are normal at some level.
-  const failsOften = isFailureSignal(signal) && bad > (all * priorFailureShare) / 2;
-  const isStillFailing = !isBlamed(failure) && failsOften;
-  if (all === 0 || isStillFailing || hasFailingPart(signal, samples, app)) return undefined;
+  if (all === 0 || failsAsBefore(failure, bad / all) || hasFailingPart(signal, samples, view.app)) return undefined;
 
   const total = { seconds, counts: { [signal]: { all, bad } } };
-  // The failure's counts determine how many good events are enough. `noWork` leaves only the app's baseline.
-  const harm = { signal, withChange: countsInFailure, isHarmed: true, baseline: baselineOf(signal, noWork, app) };
-  // `total` is the whole streak, so it is scored from the beginning in each step.
-  const streak = extendStreak(newStreak, total, { app, signals: [harm], now });
-  if (streak.failedReports > 0) return undefined;
+  const { failedReports, isProven } = scoreStreak(total, failure, view);
+  if (failedReports > 0) return undefined;
   const since = previous?.since ?? newestReportAt;
-  return { since, total, isProven: streak.isProven && newestReportAt - since >= minStreakMs };
+  return { since, total, isProven: isProven && newestReportAt - since >= minStreakMs };
 }
+
+/**
+ * A failure without suspects may be older than the app's baseline. Suppose that 40% of the requests failed in the
+ * baseline: a comparison with it would accept 40% as recovered. So a fixed limit applies too. It does not apply to
+ * refusals and latency, which are normal at some level.
+ */
+const failsAsBefore = ({ signal, suspects }: Failure, badShare: number): boolean =>
+  suspects.length === 0 && isFailureSignal(signal) && badShare > maxRecoveredShare;
 
 /** While the app runs older and newer values, the good work of one part must not hide the failures of the other. */
 function hasFailingPart(signal: string, samples: readonly Sample[], app: AppView['app']): boolean {
+  // `isPending` separates the two parts: see `toSamples`.
   const parts = [...groupBy(samples, ({ isPending }) => String(isPending)).values()];
-  return parts.length > 1 && parts.some((part) => scoreSamples(signal, part, app).shortfall > 0);
+  const failsMoreThanBaseline = (part: readonly Sample[]): boolean => scoreSamples(signal, part, app).shortfall > 0;
+  return parts.length > 1 && parts.some(failsMoreThanBaseline);
+}
+
+/**
+ * Scores all the work of a streak from its beginning. The rarer the failures were, the more good events it needs: enough
+ * that several would have failed at the share in `failure.after`.
+ */
+function scoreStreak(total: Counters, { signal, after }: Failure, { app, now }: AppView): Streak {
+  // With `noWork` as a process's own past, the baseline is that of the whole app.
+  const baseline = baselineOf(signal, noWork, app);
+  const failedSignal = { signal, withChange: after, isHarmed: true, baseline };
+  return extendStreak(newStreak, total, { app, signals: [failedSignal], now });
+}
+
+/** A proof rests on reports, which can be one interval old. */
+const latestReportedAt = (now: number): number => now - reportMs;
+
+/**
+ * A process must last twice as long as the lost ones did with their values. The minimum is the time after which a hang
+ * would show, and the maximum the ten minutes for which a change is watched.
+ */
+function requiredUptimeMs(lost: readonly ObservedProcess[]): number {
+  // `roleSince` is when a process started or got the change, whichever is later.
+  const longestLifeMs = Math.max(0, ...lost.map((process) => heardAtOf(process) - process.roleSince));
+  return Math.min(watchMs, Math.max(silentAfterMs, 2 * longestLifeMs));
 }
 
 /** Returns the time of the recovery from crashes or exits, or undefined if no process has stayed up for long enough. */
@@ -97,11 +126,7 @@ function findRecoveryFromCrashes({ readChanges, now }: AppContext, view: AppView
   const lost = findLatestLost(view, findLosses(view));
   // After clean exits, or once the nodes have forgotten the losses, this is -Infinity, and any live process can count.
   const lastLostAt = Math.max(...lost.map(heardAtOf));
-  // `roleSince` is when a process started or got the change, whichever is later.
-  const longestLifeMs = Math.max(...lost.map((process) => heardAtOf(process) - process.roleSince));
-  // A process must last twice as long as the lost ones did. The minimum is the time after which a hang would show, and
-  // the maximum the ten minutes for which a change is watched.
-  const requiredMs = Math.min(watchMs, Math.max(silentAfterMs, 2 * longestLifeMs));
+  const requiredMs = requiredUptimeMs(lost);
   // A process that survived the crashes may never have been affected, so its uptime counts only from the next change. A
   // lost process can have run for one interval after its last report, so a change in that time may be the cause.
   const nextChange = readChanges.find(({ at }) => at > lastLostAt + reportMs);
@@ -109,8 +134,7 @@ function findRecoveryFromCrashes({ readChanges, now }: AppContext, view: AppView
     const upSince = holder.startedAt > lastLostAt ? holder.startedAt : nextChange?.at;
     return upSince !== undefined && isLive(holder, now) && heardAtOf(holder) - upSince >= requiredMs;
   });
-  // The proof rests on reports that are up to one interval old.
-  return isStable ? now - reportMs : undefined;
+  return isStable ? latestReportedAt(now) : undefined;
 }
 
 /**
@@ -135,14 +159,14 @@ function isApplied(failure: Failure, context: AppContext): boolean {
 }
 
 /**
- * After a failed restart, the processes that still have the old value work well. That is no recovery, because their
- * next restart would fail too.
+ * Returns whether a suspect that needs a restart has yet to run in any process. The processes with the old value work
+ * well, but that is no recovery, because their next restart would fail too.
  */
-function hasOnlyPendingSurvivors({ afterRestart = [] }: Failure, { untested, processes, now }: AppContext): boolean {
-  const survivors = selectEstablished(processes, now).map((process) => valuesOf(process, now));
-  return untested
-    .filter(({ index }) => afterRestart.includes(index))
-    .some((change) => !survivors.some((values) => hasChange(values, change)));
+function awaitsSuccessfulRestart(failure: Failure, { untested, processes, now }: AppContext): boolean {
+  const { afterRestart: restartSuspectIndexes = [] } = failure;
+  const restartSuspects = untested.filter(({ index }) => restartSuspectIndexes.includes(index));
+  const runningValues = selectEstablished(processes, now).map((process) => valuesOf(process, now));
+  return restartSuspects.some((change) => !runningValues.some((values) => hasChange(values, change)));
 }
 
 /**
@@ -155,7 +179,7 @@ function includesCrashes(failure: Failure, context: AppContext, view: AppView): 
 }
 
 function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, streaks: Streaks): number | undefined {
-  if (hasOnlyPendingSurvivors(failure, context)) return undefined;
+  if (awaitsSuccessfulRestart(failure, context)) return undefined;
   // A new leader does not yet know which instances fail or are down.
   if (isLeaderNew(context)) return undefined;
   // Only a failure to apply a config has a `key`.
@@ -186,10 +210,9 @@ export function withRecoveries(context: AppContext, view: AppView, streaks: Stre
   const justEnded = failures.filter((failure) => !app.failures.includes(failure));
   if (justEnded.length === 0) return app;
   const goodWork = justEnded.flatMap(({ signal }) => streaks.get(signal)?.total ?? []);
-  // Crashes during an outage count as a part of it, and must not be announced after it.
-  const haveCrashesEnded = justEnded.some((failure) => explainsOthers(failure) || isServiceFailure(failure));
-  // This is the time from `findRecoveryFromCrashes`. Later losses count towards a new failure.
-  const lossesClearedAt = haveCrashesEnded ? now - reportMs : app.lossesClearedAt;
+  // Crashes during an outage count as a part of it, and must not be announced after it. Later ones are a new failure.
+  const mayIncludeCrashes = justEnded.some((failure) => explainsOtherSignals(failure) || isServiceFailure(failure));
+  const lossesClearedAt = mayIncludeCrashes ? latestReportedAt(now) : app.lossesClearedAt;
   // The baseline may include the failure, so the good work lowers it. A proven streak has enough events for that, and
   // needs no further minimum.
   const minCount = 1;

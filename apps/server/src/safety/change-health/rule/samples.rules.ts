@@ -3,6 +3,7 @@
 // forms:
 // - samples, one for each process, which ../../judging/debt.rules.ts scores to find failures;
 // - good work, which can earn a change the health status `no-harm-seen`.
+// A load is a start or reload of an agent's service, with the values that it got. A candidate is a rollout's value.
 // window.rules.ts defines window, roll-over and pending, and evidence.rules.ts the fields of a process and its report.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { groupBy } from '../../../common/group-by';
@@ -62,59 +63,79 @@ export function countsRequests({ app, processes }: AppContext): boolean {
   return [...Object.keys(app.before ?? {}), ...reported].some(isResponsesOrOutcomes);
 }
 
-/** Orders the values that processes run. Newer values get a higher number, and equally new ones the same. */
-type ValuesOrder = (values: RunningValues) => number;
+/** Returns a number that is higher for newer values, and the same for equally new ones. */
+type RankOf = (values: RunningValues) => number;
 
-/** Orders values by the log index up to which they have all the changes. Those that lack none come last. */
-const orderByChanges =
-  (changes: readonly NotedChange[]): ValuesOrder =>
+/** Ranks values by the log index up to which they have all the changes. Those that lack none rank highest. */
+const rankBy =
+  (changes: readonly NotedChange[]): RankOf =>
   (values) =>
     findMissingChanges(values, changes).index ?? Infinity;
 
+/**
+ * Lists the changes that a process can lack, in no order and with repetitions. Besides the window's own, these are older
+ * ones that are still untested, or that a restart has only now begun to use.
+ */
+const listKnownChanges = ({ changes, untested, restarts }: AppContext): readonly NotedChange[] => [
+  ...changes,
+  ...untested,
+  ...restarts.map(({ change }) => change),
+];
+
+/** A process's values are known from its own report, which lists its pending configs, or from its agent's loads. */
+const hasKnownValues = ({ report, loads }: AppProcess): boolean => report !== null || loads !== undefined;
+
 export function takeSamples(context: AppContext, previousReports: LastReports): StepWork {
   const { window, processes, now } = context;
-  const changes = [...context.untested, ...context.restarts.map(({ change }) => change), ...context.changes];
-  const indexOf = orderByChanges(changes);
-  // A process without a report may not have told its pending configs yet.
+  const changes = listKnownChanges(context);
+  const rankOf = rankBy(changes);
   const running = processes
-    .filter(({ isConnected, report, loads }) => isConnected && (report ?? loads))
+    .filter((process) => process.isConnected && hasKnownValues(process))
     .map((process) => valuesOf(process, now));
-  const newestIndex = Math.max(...running.map(indexOf));
+  const newestRank = Math.max(...running.map(rankOf));
 
   const { reported, lastReports } = findReportedWork(context, previousReports);
   const newWork = reported.map((item): NewWork => {
+    // `from` includes a tolerance, and so is later than a report that comes right after the process's start.
     const values = valuesOf(item.process, Math.max(item.from, item.at));
-    return { ...item, values, isBehind: indexOf(values) < newestIndex };
+    return { ...item, values, isBehind: rankOf(values) < newestRank };
   });
   // A failure with a rollout's candidate is no evidence against the published values. The rollout judges it.
   const judgedWork = newWork.filter((item) => !mayHaveUsedCandidate(item));
-  const samples = toSamples(judgedWork, indexOf, context);
+  const samples = toSamples(judgedWork, rankOf, context);
   const until = Math.max(window.startedAt, ...judgedWork.map(({ at }) => at));
   const goodWork = newWork.flatMap((item) => toGoodWork(item, changes));
   return { running, newWork, judgedWork, samples, until, goodWork, lastReports };
 }
 
+/** Returns the rank of untested values with which most requests fail, if there are any. */
+function findFailingRank(judgedWork: readonly NewWork[], rankOf: RankOf, { untested }: AppContext): number | undefined {
+  const runsUntested = ({ values }: NewWork): boolean => untested.some((change) => hasChange(values, change));
+  const workByRank = groupBy(judgedWork.filter(runsUntested), ({ values }) => rankOf(values));
+  const [failingRank] = [...workByRank].find(([, items]) => hasMostlyFailed(sumRequests(items))) ?? [];
+  return failingRank;
+}
+
 /**
- * The scorecards also score the samples that are not `isPending` on their own, so that the others cannot dilute their
- * failures. Normally, those are the samples with the newest values.
+ * The work is scored twice: as a whole, and for one part on its own, so that the rest cannot dilute its failures. That
+ * part is normally the work with the newest values.
  *
  * But suppose that one instance restarts with a bad change, which is then undone. Until it restarts again, it fails
- * with values that are not the newest. So if some untested values mostly fail (`failingIndex`), their samples are
- * scored on their own instead.
+ * with values that are not the newest. So if some untested values mostly fail, their work is that part instead.
  */
-function toSamples(judgedWork: readonly NewWork[], indexOf: ValuesOrder, context: AppContext): readonly Sample[] {
-  const runsUntested = ({ values }: NewWork): boolean => context.untested.some((change) => hasChange(values, change));
-  const workByValues = groupBy(judgedWork.filter(runsUntested), ({ values }) => indexOf(values));
-  const [failingIndex] = [...workByValues].find(([, items]) => hasMostlyFailed(sumRequests(items))) ?? [];
-  // A process's own counts from before the window may include an outage, which must not look normal. So `before` is
-  // empty, and the work is compared only with the app's baseline.
-  return judgedWork.map(({ process: { instance, group }, work, values, isBehind }): Sample => ({
-    instance,
-    group,
+function toSamples(judgedWork: readonly NewWork[], rankOf: RankOf, context: AppContext): readonly Sample[] {
+  const failingRank = findFailingRank(judgedWork, rankOf, context);
+  const isScoredOnItsOwn = ({ values, isBehind }: NewWork): boolean =>
+    failingRank === undefined ? !isBehind : rankOf(values) === failingRank;
+  return judgedWork.map((item): Sample => ({
+    instance: item.process.instance,
+    group: item.process.group,
+    // The scoring is shared with rollouts. It judges only holders, and scores those that are not pending on their own.
     isHolder: true,
-    isPending: failingIndex === undefined ? isBehind : indexOf(values) !== failingIndex,
+    isPending: !isScoredOnItsOwn(item),
+    // A process's own past may include an outage, which must not look normal. So only the app's baseline applies.
     before: noCounters,
-    work,
+    work: item.work,
   }));
 }
 
@@ -135,7 +156,10 @@ export function sumRequests(items: readonly NewWork[]): Count {
 
 const hadCandidate = (process: AppProcess, at: number): boolean => Boolean(loadAt(process, at)?.candidates.length);
 
-/** An agent's report has the load that did the work, so a candidate that still waits for its turn had no part in it. */
+/**
+ * An SDK can use a candidate as soon as it arrives. An agent's service uses it only from its next load, which can be
+ * minutes later, and the agent's reports say when that was.
+ */
 function mayHaveUsedCandidate({ process, from, at }: NewWork): boolean {
   if (hadCandidate(process, from)) return true;
   return process.isAgent && process.loads ? hadCandidate(process, at) : isInRollout(process, at);
@@ -172,7 +196,7 @@ function findReportedWork(
     // age of its oldest work is the age of the report plus the time that the report covers.
     const hasOldWork = !previous && now - report.at + totals.seconds * 1_000 > maxWorkAgeMs;
     if (hasOldWork) continue;
-    // A process starts right after its agent's load, but may have been timed by another node.
+    // Nodes' clocks differ a little. Without the tolerance, a process could seem to start before the load that started it.
     const from = Math.max(previous?.at ?? window.startedAt, process.startedAt + loadToleranceMs);
     reported.push({ process, from, at: report.at, work: subtract(totals, previousTotals) });
   }

@@ -2,7 +2,7 @@
 // Changes that were made while the app was already failing are left out. Without a suspect, the changes of the last ten
 // minutes are less likely causes. window.rules.ts defines the other terms.
 import { type AppContext, listArrivals, type Symptom } from './app-context.rules';
-import { explainsOthers, isServiceFailure, isServiceOutage } from './failure-kinds.rules';
+import { explainsOtherSignals, isServiceFailure, isServiceOutage } from './failure-kinds.rules';
 import {
   type Failure,
   isOngoing,
@@ -21,15 +21,15 @@ export function isSameKind(known: Failure, { failure }: Symptom): boolean {
 }
 
 /**
- * Returns whether the symptom may be an effect of a known failure. Failing responses and ended processes (`explainsOthers`)
+ * Returns whether the symptom may be an effect of a known failure. Failing responses and ended processes (`explainsOtherSignals`)
  * show in many signals, whereas one failing job must not hide a change that breaks every response.
  */
 export function covers(known: Failure, symptom: Symptom): boolean {
   // Failed reloads and crashes that agents report on many instances (`isServiceOutage`) explain only more of the same.
-  if (isServiceFailure(symptom.failure)) return explainsOthers(known) || isServiceOutage(known);
+  if (isServiceFailure(symptom.failure)) return explainsOtherSignals(known) || isServiceOutage(known);
   // No other failure explains a config that could not be parsed, or a listener that threw.
   if (symptom.failure.key !== undefined) return false;
-  return explainsOthers(known) || isSameKind(known, symptom);
+  return explainsOtherSignals(known) || isSameKind(known, symptom);
 }
 
 /** Returns the changes that arrived before the symptom, and before any failure that lasts. The newest comes first. */
