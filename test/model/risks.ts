@@ -43,8 +43,8 @@ export async function sendWrite<Body>(
     ok(!isRefusedRisk(response), `A recovery was refused: ${JSON.stringify(response.body)}`);
     return response;
   }
-  // An approval or an update publishes nothing by hand. Its response shows reviewers the risks that have arisen since.
-  const onlyReportsRisks = /^\/v1\/requests\/[^/]+\/(approve|update)$/.test(path);
+  // These actions publish nothing by hand. Their responses show reviewers the risks that have arisen since.
+  const onlyReportsRisks = /^\/v1\/requests\/[^/]+\/(approve|reject|update|withdraw)$/.test(path);
   if (response.status < 300 && onlyReportsRisks) return response;
   if (response.status < 300) expectEqual('The list of risks that were not refused', risks, []);
   if (response.status < 300 || isRefusedRisk(response))
