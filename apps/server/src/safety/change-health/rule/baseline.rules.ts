@@ -104,7 +104,9 @@ function takeMissingBaselines(context: AppContext): WatchedApp {
   const missing = findSignalsWithoutBaseline(earlier, context);
   if (missing.length === 0) return app;
 
-  const justBefore = { from: window.startedAt - counterPeriods.recentMs, to: window.startedAt };
+  // The counts of a process that waits for a restart can be as new as the last change.
+  const countedUntil = Math.max(window.startedAt, window.lastChange.at);
+  const justBefore = { from: window.startedAt - counterPeriods.recentMs, to: countedUntil };
   const warmProcesses = processes.filter((process) => !mayBeCold(process, justBefore));
   const warm = listEarlierCounts(warmProcesses, context);
   const measured = missing.reduce((known, signal) => withSignalBaseline(known, signal, earlier, warm), app);

@@ -148,6 +148,25 @@ describe('a restart', () => {
     expect(statesOf(index)).toEqual(['worse']);
   });
 
+  it('is not excused by cold starts in an open window, which are all the work before the change', () => {
+    project.endAll({ hasLeft: true });
+    project.run(700);
+    const idle = project.start('idle', { isIdle: true });
+    project.run(1);
+    project.publish('limits');
+    project.run(100);
+    project.end(idle, { hasLeft: true });
+    const cold = project.start('c', { startupContent: project.content, shares: { errors: 1 } });
+    project.run(5);
+    const index = publish('new', 1);
+    cold.isIdle = true;
+    project.run(30);
+    project.restart(cold, { shares: { errors: 1 } });
+    project.run(35);
+    expect(project.window.apps[0]?.earlierShares?.['responses']).toBe(0.4);
+    expect(statesOf(index)).toEqual(['worse']);
+  });
+
   it('names every change that it first used, if the new processes crash', () => {
     const first = publish('bad', 700);
     const second = publish('bad and more', 700);
