@@ -88,9 +88,10 @@ export function toDocument(content: Content, formOf: SecretForm) {
     limit: content['/limit'],
     host: content['/host'],
     password: formOf(String(content['/password'])),
-    ...('/token' in content && { token: content['/token'] }),
     retry: { count: content['/retry/count'], ...(delay !== undefined && { delay }) },
     tags: tagsOf(content).map((cell) => cell.slice('/tags/'.length)),
+    // A patch appends this field, and the node compares texts, so a document has it last too.
+    ...('/token' in content && { token: content['/token'] }),
   };
 }
 
