@@ -12,6 +12,7 @@ import {
 } from './restart-times';
 import {
   areEqual,
+  containsChange,
   editsAt,
   type Period,
   type Rollout,
@@ -26,6 +27,8 @@ const maxFalseGreenMs = 15_000;
 const reportingMs = 5_000;
 const startupMs = 60_000;
 const greenAfterMs = 60_000;
+/** A failed probe counts for 10 s, and the suspicion that it raises for another 15 s after its report. */
+const warmUpSuspicionMs = 35_000;
 
 const isGreen = ({ home }: TimedStatements): boolean => home.state === 'working';
 
@@ -40,10 +43,14 @@ export function checkFalseGreen(day: Timeline): readonly Finding[] {
 }
 
 export function checkGreen(day: Timeline): readonly Finding[] {
-  // Work belongs to the values that did it, so the 60 s begin again with each change, and with its first use. A new
-  // leader has seen none of the earlier work.
+  // Work belongs to the values that did it, so the 60 s begin again with each change, its first use and its first
+  // request. A new leader has seen none of the earlier work.
   const candidates = day.rollouts.map(({ from, publish }) => ({ offeredAt: from, added: [publish.edit], removed: [] }));
-  const firstUses = [...day.changes, ...candidates].map((change) => day.firstUseOf(change));
+  const firstUses = [...day.changes, ...candidates].flatMap((change) => {
+    const usedAt = day.firstUseOf(change);
+    const firstRequest = within(day.requests, usedAt, Infinity).find(({ edits }) => containsChange(edits, change));
+    return [usedAt, firstRequest?.at ?? usedAt];
+  });
   const newValueTimes = [...[...day.changes, ...day.stepsOf(['change-leader'])].map(({ at }) => at), ...firstUses].sort(
     (a, b) => a - b,
   );
@@ -77,6 +84,8 @@ function findExemption(day: Timeline, statements: TimedStatements): string | und
   if (isBackedOff && hasAlarm(statements)) return 'a back-off keeps a holder down';
   if (mayKeepHaltedCandidate(day, at)) return 'an instance may still run a halted candidate';
   if (areNewestValuesStarting(day, at)) return 'all instances with the newest values are starting';
+  const hasJustWarmedUp = day.runs.some(({ readyAt }) => readyAt < at && at < readyAt + warmUpSuspicionMs);
+  if (day.plan.warmUpMs > 0 && hasJustWarmedUp && !hasAlarm(statements)) return 'a warm-up has just failed its probes';
   const hasRestarted = day.runs.some(({ to }) => at - recoveryMs < to && to < at);
   return hasAlarm(statements) && hasRestarted ? 'an instance restarted or left meanwhile' : undefined;
 }

@@ -5,7 +5,7 @@
 import type { Edits, Plan } from '../world';
 import { Availability, reportMs, type Turn } from './availability';
 import type { Finding } from './finding';
-import { wasFailingRequests } from './outages';
+import { listFailedInstances, wasFailingRequests } from './outages';
 import { editsAt, hasLoaded, type Period, type Timeline, within } from './timeline';
 
 /** A time in which these edits, which break the start, were published or were a rollout's candidate. */
@@ -39,6 +39,10 @@ function checkTurn(day: Timeline, availability: Availability, turn: Turn): reado
   const check = 'A no turn exceeds the limit';
   const missedHolder = !fits && unavailable.filter((name) => !seemsReplaced(day, name, at)).length < limit;
   if (missedHolder && !isAllowed) return [{ check, at, exemption: replacedHolder }];
+  const isUnready = (name: string): boolean =>
+    day.probeFaults.some((it) => it.instance === name && it.from <= at && at < it.to);
+  if (!isAllowed && day.isAfterLeaderChange(at) && unavailable.every(isUnready))
+    return [{ check, at, exemption: 'an unready instance may still be reconnecting' }];
   const forLimit: Finding = { check, at, violation: isAllowed ? undefined : violation };
   if (unavailable.length === 0) return [forLimit];
   const takesLast = unavailable.length === count - 1 && !fits;
@@ -88,7 +92,10 @@ function isSpare(day: Timeline, availability: Availability, turn: Turn): boolean
   if (unavailable.length === 0) return hasCandidate || wasFailingRequests(day, at);
   if (unavailable.length > 1) return false;
   // A sick holder fails its turn without an exit.
-  const timedOut = within(day.statements, at - reportMs, at + reportMs).map(({ restarts }) => restarts?.stop?.instance);
+  const timedOut = within(day.statements, at - reportMs, at + reportMs).flatMap((statements) => [
+    statements.restarts?.stop?.instance,
+    ...listFailedInstances(statements),
+  ]);
   return (hasCandidate && [...failed, ...timedOut].includes(unavailable[0])) || wasFailingRequests(day, at);
 }
 

@@ -108,11 +108,13 @@ function checkAlarmsEnd(day: Timeline): readonly Finding[] {
     const endedAt = within(day.statements, from, period.to).find((statements) => !hasAlarm(statements))?.at;
     const duration = formatSeconds((endedAt ?? period.to) - from);
     const isLate = endedAt === undefined || endedAt > atDeadline.at;
-    if (isLate && countAwaitedRemoved(day, atDeadline) > 0)
-      return { check: '6 an app is called recovered', at: from, exemption: removedInTurn };
+    const awaitsRemoved = within(day.statements, from, atDeadline.at + 1).some(
+      (it) => countAwaitedRemoved(day, it) > 0,
+    );
+    if (isLate && awaitsRemoved) return { check: '6 an app is called recovered', at: from, exemption: removedInTurn };
     if (isLate && followsStopWhileStarting(day, deadline))
       return { check: '6 an app is called recovered', at: from, exemption: stoppedWhileStarting };
-    if (isLate && day.runs.some(({ to }) => from < to && to < deadline))
+    if (isLate && day.runs.some(({ to }) => from <= to && to < deadline))
       return { check: '6 an app is called recovered', at: from, exemption: 'an instance restarted or left meanwhile' };
     const violation = isLate ? `the alarm stayed for ${duration} of good work` : undefined;
     return { check: '6 an app is called recovered', at: from, violation };

@@ -38,9 +38,10 @@ export function listBackOffs(day: Timeline): readonly Period[] {
 
 export const removedInTurn = 'an instance was removed in its turn, or after a failed start';
 
-/** Counts the failed instances that the product still waits for, although an action has removed them. */
-export const countAwaitedRemoved = (day: Timeline, statements: TimedStatements): number =>
-  listFailedInstances(statements).filter((instance) => !day.isWanted(instance, statements.at)).length;
+/** Counts the instances that have failed or left, and that the product still waits for although an action has removed them. */
+export const countAwaitedRemoved = (day: Timeline, { restarts, at }: TimedStatements): number =>
+  (restarts?.blockers ?? []).filter(({ instance, reason }) => reason !== 'unready' && !day.isWanted(instance, at))
+    .length;
 
 /** Returns the times at which an action stopped an instance that was in a turn, or had yet to recover from one. */
 export const listRemovals = (day: Timeline): readonly number[] =>
