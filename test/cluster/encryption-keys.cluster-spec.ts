@@ -41,14 +41,14 @@ describe.each(sampleBySeed(Object.entries(engines)))('SECRETS_KEYS with CONSENSU
         status: 503,
         body: { code: 'secrets-key-missing' },
       });
-      expect(await project.put(one, 'second')).toMatchObject({ status: 200 });
-      const reads = await Promise.all([one, two, misconfigured].map((node) => project.read(node)));
-      expect(reads).toEqual(['second', 'second', 'secrets-key-missing']);
-
       const problem = 'Cannot decrypt 1 secret (key "a" has a different value)';
       await eventually('it is unready', async () => (await untilKeyCheck(misconfigured, problem)) === 503);
       await cluster.waitForLog(misconfigured, /"level":(50|"error").*Cannot decrypt 1 secret/);
       expect(await metricsOf(misconfigured)).toMatch(/^config_guardian_undecryptable_values 1$/m);
+
+      expect(await project.put(one, 'second')).toMatchObject({ status: 200 });
+      const reads = await Promise.all([one, two, misconfigured].map((node) => project.read(node)));
+      expect(reads).toEqual(['second', 'second', 'secrets-key-missing']);
       await eventually('a healthy node reports it', async (seen) => {
         const { members = [] } = (await cluster.status(one)) ?? {};
         const memberStatus = seen(JSON.stringify(members.find(({ id }) => id === misconfigured.id) ?? null));
