@@ -21,6 +21,13 @@ import type { SeededWebhook } from './scenario/webhooks';
 /** The number of requests replayed concurrently. */
 const concurrency = 4;
 
+/** A stop of restarts for which no instance waits ends after 30 s, so the responses that show one are replayed first. */
+const showsStop = ({ text }: RecordedExchange): boolean => text.includes('"state":"stopped"');
+
+/** Returns the exchanges that still hold in a later replay. */
+export const withoutStops = (exchanges: readonly RecordedExchange[]): readonly RecordedExchange[] =>
+  exchanges.filter((exchange) => !showsStop(exchange));
+
 /** On a busy machine the node may briefly be unready. */
 const whenReady = (send: () => Promise<RecordedResponse>): Promise<RecordedResponse> =>
   eventually('the node is ready', async () => {
@@ -104,9 +111,7 @@ export class Release {
   async changedResponses(url: string, exchanges = this.answers, tokens?: Tokens): Promise<object> {
     const userTokens = tokens ?? (await logInAll(url));
     const changed: Record<string, readonly string[]> = {};
-    // A stop for which no instance waits ends after 30 s, so the responses that show one are replayed first.
-    const showsStop = ({ text }: RecordedExchange): number => Number(text.includes('"state":"stopped"'));
-    const queue = exchanges.toSorted((a, b) => showsStop(b) - showsStop(a)).values();
+    const queue = [...exchanges.filter(showsStop), ...withoutStops(exchanges)].values();
     const replayQueue = async (): Promise<void> => {
       for (const exchange of queue) {
         const send = () => sendRequest(url, withReleasedDefaults(exchange), userTokens);

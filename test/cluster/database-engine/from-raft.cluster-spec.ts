@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Release } from '../../released/release';
+import { Release, withoutStops } from '../../released/release';
 import { newestRelease, olderReleases } from '../../released/release-names';
 import { secretsKeys } from '../../support/content/secret-services';
 import { NodeProcess } from '../../support/node/node-process';
@@ -39,14 +39,16 @@ describe.each([newestRelease, ...sampleBySeed(olderReleases)])('the data directo
         expect(restored).toMatchObject({ status: 200, body: { stateHash } });
         await cluster.admin.logIn();
         await cluster.waitForConvergence();
-        for (const { url } of cluster.nodes)
-          expect(await release.changedResponses(url, release.exchangesAfterRestore)).toEqual({});
+        expect(await release.changedResponses(first.url, release.exchangesAfterRestore)).toEqual({});
+        const laterExchanges = withoutStops(release.exchangesAfterRestore);
+        for (const { url } of cluster.nodes.slice(1))
+          expect(await release.changedResponses(url, laterExchanges)).toEqual({});
 
         const { bytes } = await takeBackup(cluster, second);
         node = await NodeProcess.on(join(directory.path, 'again'), variables);
         await node.start();
         await release.restoreInto(node.url, bytes);
-        expect(await release.changedResponses(node.url, release.exchangesAfterRestore)).toEqual({});
+        expect(await release.changedResponses(node.url, laterExchanges)).toEqual({});
       },
       { variables },
     );

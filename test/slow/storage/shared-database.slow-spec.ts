@@ -1,4 +1,4 @@
-import { Release } from '../../released/release';
+import { Release, withoutStops } from '../../released/release';
 import { releaseNames } from '../../released/release-names';
 import type { ApiClient } from '../../support/http/api-client';
 import { eventually } from '../../support/common/eventually';
@@ -177,6 +177,6 @@ describe('the data of the newest release', () => {
     await release.restoreInto(first?.url ?? '');
     expect(await release.changedResponses(first?.url ?? '', exchanges)).toEqual({});
     await second?.untilReady();
-    expect(await release.changedResponses(second?.url ?? '', exchanges)).toEqual({});
+    expect(await release.changedResponses(second?.url ?? '', withoutStops(exchanges))).toEqual({});
   });
 });
