@@ -77,6 +77,14 @@ export class WatchedProject {
     return change.index;
   }
 
+  /** Publishes a change after which this share of the responses fails, and runs for some time. */
+  publishWithErrors(errorShare: number, seconds: number): number {
+    const index = this.publish();
+    this.errorShare = errorShare;
+    this.run(seconds);
+    return index;
+  }
+
   /** Publishes a value of "checkout", which may be one that it had before. */
   publishContent(content: string): number {
     this.content = content;

@@ -25,8 +25,8 @@ export interface Output {
   /** Whether the last write used a candidate. */
   readonly holdsCandidate: boolean;
   /**
-   * Writes any changes. On failure, keeps the previous content and rejects with a user-facing message. Sets the
-   * candidate marker before it writes a candidate, or anything that `isOnTrial`.
+   * Writes any changes. On failure, leaves the previous or the new content, whole, and rejects with a user-facing
+   * message. Sets the candidate marker before it writes a candidate, or anything that `isOnTrial`.
    */
   write(values: AgentValues, isOnTrial?: boolean): Promise<WriteOutcome>;
   /** Restores the content from before the last write, which must have been on trial. */

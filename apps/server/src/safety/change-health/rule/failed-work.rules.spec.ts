@@ -5,14 +5,6 @@ beforeEach(() => {
   project = new WatchedProject();
 });
 
-/** Publishes a change after which this share of the responses fails. */
-function publishWithErrors(errorShare: number, seconds: number): number {
-  const index = project.publish();
-  project.errorShare = errorShare;
-  project.run(seconds);
-  return index;
-}
-
 const statesOf = (...indexes: number[]): unknown[] => indexes.map((index) => project.healthOf(index)?.state);
 
 describe('a cold start', () => {
@@ -28,32 +20,32 @@ describe('a cold start', () => {
   it('is neither a prior failure nor the baseline of the next change', () => {
     deploy();
     project.run(5);
-    expect(statesOf(publishWithErrors(1, 30))).toEqual(['worse']);
+    expect(statesOf(project.publishWithErrors(1, 30))).toEqual(['worse']);
   });
 
   it('makes no change a suspect by interrupting a recovery', () => {
-    publishWithErrors(1, 40);
-    publishWithErrors(0, 12);
-    publishWithErrors(0, 1);
+    project.publishWithErrors(1, 40);
+    project.publishWithErrors(0, 12);
+    project.publishWithErrors(0, 1);
     deploy();
     project.run(60);
     expect(project.transitions).toMatchObject([{ kind: 'worsened' }, { kind: 'recovered' }]);
   });
 
   it('does not date the failure of a change that follows it without a pause', () => {
-    publishWithErrors(0, 100);
+    project.publishWithErrors(0, 100);
     deploy();
-    const bad = publishWithErrors(1, 30);
+    const bad = project.publishWithErrors(1, 30);
     expect(project.transitions).toMatchObject([{ failure: { suspects: [bad] } }]);
   });
 
   it.each([0, 1, 2, 3, 4])('does not date it either if its first report and the change share a step (%i)', (offset) => {
-    publishWithErrors(0, 100 + offset);
+    project.publishWithErrors(0, 100 + offset);
     project.endAll({ hasLeft: true });
     project.start('c');
     project.errorShare = 1;
     project.run(2);
-    const bad = publishWithErrors(1, 30);
+    const bad = project.publishWithErrors(1, 30);
     expect(project.transitions).toMatchObject([{ failure: { suspects: [bad] } }]);
   });
 });

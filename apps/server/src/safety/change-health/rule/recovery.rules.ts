@@ -26,7 +26,7 @@ import { hasEndedProcesses, explainsOtherSignals, isServiceFailure } from './fai
 import { failureReportsOf, provesFailure, runningOf } from './reported-failures.rules';
 import { type AppProcess, hasChange, valuesOf } from './running-values.rules';
 import { samplesIn, type StepWork } from './samples.rules';
-import { type Failure, isOngoing, reportMs, wasFailingAt, type WatchedApp, watchMs } from './window.rules';
+import { type Failure, isBlamed, isOngoing, reportMs, wasFailingAt, type WatchedApp, watchMs } from './window.rules';
 
 /** The good work of a failed signal, summed over the app. */
 interface AppStreak {
@@ -45,7 +45,7 @@ export type Streaks = ReadonlyMap<string, AppStreak>;
  */
 const minStreakMs = 1.5 * reportMs;
 
-/** Half of the share from which a signal counts as failing, so that an app near that limit does not flap. */
+/** Half of the share from which a signal counts as failing before a change. */
 const maxRecoveredShare = priorFailureShare / 2;
 
 /** Adds the work of this step to the streak of each failing signal. A signal whose work still fails has none. */
@@ -84,8 +84,8 @@ function stepStreak(
  * baseline: a comparison with it would accept 40% as recovered. So a fixed limit applies too. It does not apply to
  * refusals and latency, which are normal at some level.
  */
-const failsAsBefore = ({ signal, suspects }: Failure, badShare: number): boolean =>
-  suspects.length === 0 && isFailureSignal(signal) && badShare > maxRecoveredShare;
+const failsAsBefore = (failure: Failure, badShare: number): boolean =>
+  !isBlamed(failure) && isFailureSignal(failure.signal) && badShare > maxRecoveredShare;
 
 /** While the app runs older and newer values, the good work of one part must not hide the failures of the other. */
 function hasFailingPart(signal: string, samples: readonly Sample[], app: AppView['app']): boolean {

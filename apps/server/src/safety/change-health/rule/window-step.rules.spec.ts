@@ -7,14 +7,6 @@ beforeEach(() => {
   project = new WatchedProject();
 });
 
-/** Publishes a change after which this share of the responses fails. */
-function publishWithErrors(errorShare: number, seconds: number): number {
-  const index = project.publish();
-  project.errorShare = errorShare;
-  project.run(seconds);
-  return index;
-}
-
 const statesOf = (...indexes: number[]): unknown[] => indexes.map((index) => project.healthOf(index)?.state);
 
 describe('lost processes', () => {
@@ -47,7 +39,7 @@ describe('lost processes', () => {
       return index;
     };
     const first = crashLoop();
-    const undo = publishWithErrors(0, 60);
+    const undo = project.publishWithErrors(0, 60);
     const second = crashLoop();
     expect(statesOf(first, undo, second)).toEqual(['recovered', 'failing-before', 'worse']);
   });
@@ -56,7 +48,7 @@ describe('lost processes', () => {
     const bad = project.publish();
     project.end(project.processes[0]!, { hasLeft: false });
     project.run(12);
-    const undo = publishWithErrors(0, 2);
+    const undo = project.publishWithErrors(0, 2);
     project.start('a');
     project.run(620);
     expect(statesOf(bad, undo)).toEqual(['unknown', 'no-harm-seen']);
@@ -72,7 +64,7 @@ describe('lost processes', () => {
   });
 
   it('sees no evidence in a redeployment, a scale-in or a cron job', () => {
-    const good = publishWithErrors(0, 20);
+    const good = project.publishWithErrors(0, 20);
     project.endAll({ hasLeft: false });
     const [, surplus] = [project.start('c'), project.start('d')];
     project.run(60);
@@ -87,7 +79,7 @@ describe('lost processes', () => {
   });
 
   it.each(['limits', 'banner'])('keeps a change harmless if an instance is replaced just before one of %s', (key) => {
-    const good = publishWithErrors(0, 90);
+    const good = project.publishWithErrors(0, 90);
     project.end(project.processes[0]!, { hasLeft: false });
     project.start('c');
     project.run(10);
@@ -100,7 +92,7 @@ describe('lost processes', () => {
     for (const name of 'cdef') project.start(name);
     project.run(700);
     for (const old of project.processes.slice()) {
-      publishWithErrors(0, 2);
+      project.publishWithErrors(0, 2);
       project.end(old, { hasLeft: false });
       project.start(`new-${old.instance}`);
       project.run(15);
@@ -110,15 +102,15 @@ describe('lost processes', () => {
   });
 
   it('blames a change after which every instance exits cleanly', () => {
-    const index = publishWithErrors(0, 7);
+    const index = project.publishWithErrors(0, 7);
     project.endAll({ hasLeft: true });
     project.run(190);
     expect(project.healthOf(index)?.apps).toMatchObject([{ state: 'worse', signal: 'exits' }]);
   });
 
   it('raises no alarm if the app is stopped right after a fix', () => {
-    publishWithErrors(1, 40);
-    publishWithErrors(0, 25);
+    project.publishWithErrors(1, 40);
+    project.publishWithErrors(0, 25);
     project.endAll({ hasLeft: true });
     project.run(300);
     expect(project.transitions).toMatchObject([{ kind: 'worsened' }, { kind: 'recovered' }]);
@@ -135,10 +127,10 @@ describe('lost processes', () => {
 
 describe('failed work', () => {
   it('announces each failure and recovery once, and never suspects the undo', () => {
-    const first = publishWithErrors(1, 30);
+    const first = project.publishWithErrors(1, 30);
     expect(project.healthOf(first)?.message).toMatch(/^web: (\d+) of \1 responses failed after the change, 0 of /);
-    const undo = publishWithErrors(0, 18);
-    const second = publishWithErrors(1, 30);
+    const undo = project.publishWithErrors(0, 18);
+    const second = project.publishWithErrors(1, 30);
     expect(statesOf(first, undo, second)).toEqual(['recovered', 'failing-before', 'worse']);
     expect(project.transitions).toMatchObject([
       { kind: 'worsened', failure: { suspects: [first] } },
@@ -153,18 +145,18 @@ describe('failed work', () => {
     [0.2, 30],
     [0.4, 45],
   ])('does not call a change harmless that had an error share of %d until its undo after %d s', (share, seconds) => {
-    const bad = publishWithErrors(share, seconds);
-    const undo = publishWithErrors(0, 30);
+    const bad = project.publishWithErrors(share, seconds);
+    const undo = project.publishWithErrors(0, 30);
     project.ledger = undefined;
     project.run(590);
     expect(statesOf(bad, undo)).toEqual(['unknown', 'no-harm-seen']);
   });
 
   it('counts the good work that proves a recovery towards the last good values', () => {
-    const harmless = publishWithErrors(1, 40);
+    const harmless = project.publishWithErrors(1, 40);
     project.errorShare = 0;
     project.run(75);
-    const bad = publishWithErrors(1, 30);
+    const bad = project.publishWithErrors(1, 30);
     expect(project.transitions).toMatchObject([
       { failure: { suspects: [harmless] } },
       {},
@@ -173,18 +165,18 @@ describe('failed work', () => {
   });
 
   it('adds a suspect that ends a recovery before it is proven', () => {
-    const first = publishWithErrors(1, 40);
-    const fix = publishWithErrors(0, 12);
-    const second = publishWithErrors(1, 15);
+    const first = project.publishWithErrors(1, 40);
+    const fix = project.publishWithErrors(0, 12);
+    const second = project.publishWithErrors(1, 15);
     expect(project.healthOf(second)).toMatchObject({ state: 'worse', suspects: [second, first] });
     expect(statesOf(fix)).toEqual(['failing-before']);
     expect(project.transitions).toMatchObject([{ kind: 'worsened' }, { kind: 'worsened' }]);
   });
 
   it('lists ten suspects, the last one before the onset first', () => {
-    const earlier = Array.from({ length: 12 }, () => publishWithErrors(0, 5));
-    const culprit = publishWithErrors(0.4, 15);
-    const later = publishWithErrors(0.4, 600);
+    const earlier = Array.from({ length: 12 }, () => project.publishWithErrors(0, 5));
+    const culprit = project.publishWithErrors(0.4, 15);
+    const later = project.publishWithErrors(0.4, 600);
     expect(project.healthOf(culprit)?.suspects).toEqual([culprit, ...earlier.slice(-9).reverse()]);
     expect(statesOf(earlier[0]!, later)).toEqual(['unknown', 'failing-before']);
   });
@@ -196,8 +188,8 @@ describe('failed work', () => {
   ])(
     'after %d s of good work, and %d s more with the next change, suspects the first: %s',
     (seconds, delay, isSuspect) => {
-      const harmless = publishWithErrors(0, seconds);
-      const bad = publishWithErrors(0, delay);
+      const harmless = project.publishWithErrors(0, seconds);
+      const bad = project.publishWithErrors(0, delay);
       project.errorShare = 1;
       project.run(60);
       expect(project.healthOf(bad)).toMatchObject({ suspects: isSuspect ? [bad, harmless] : [bad], lessLikely: [] });
@@ -208,16 +200,16 @@ describe('failed work', () => {
     ['a JVM', { handlesSigterm: true }],
     ['an agent that said goodbye', { hasLeft: true, failures: [{ key: 'limits', kind: 'crash', at: Infinity }] }],
   ])('gives no advice about SIGTERM for the crash of %s', (_name, fields) => {
-    const index = publishWithErrors(0, 2);
+    const index = project.publishWithErrors(0, 2);
     project.endAll(fields);
     project.run(60);
     expect(project.healthOf(index)?.message).toMatch(/crashed or went silent after the change\.$/);
   });
 
   it('tells the change that ended a failure from a wrong fix', () => {
-    publishWithErrors(1, 30);
-    const wrongFix = publishWithErrors(1, 30);
-    const undo = publishWithErrors(0, 30);
+    project.publishWithErrors(1, 30);
+    const wrongFix = project.publishWithErrors(1, 30);
+    const undo = project.publishWithErrors(0, 30);
     expect(project.healthOf(wrongFix)).toMatchObject({ state: 'failing-before', endedFailure: undefined });
     expect(project.healthOf(undo)).toMatchObject({ state: 'failing-before', endedFailure: true });
   });
@@ -225,20 +217,20 @@ describe('failed work', () => {
   it('compares a failure with the good work after an earlier outage, as the verdict does', () => {
     project.errorShare = 1;
     project.run(600);
-    publishWithErrors(0, 90);
-    expect(project.healthOf(publishWithErrors(1, 30))?.message).toMatch(/after the change, 0 of \d+ before/);
+    project.publishWithErrors(0, 90);
+    expect(project.healthOf(project.publishWithErrors(1, 30))?.message).toMatch(/after the change, 0 of \d+ before/);
   });
 
   it('counts no refusal as good work', () => {
     for (const process of project.processes) process.shares = { refusals: 1 };
     project.run(700);
-    const index = publishWithErrors(0, 610);
+    const index = project.publishWithErrors(0, 610);
     expect(project.healthOf(index)).toMatchObject({ state: 'unknown', reason: 'too-little-work', healthyMs: 0 });
   });
 
   it('lists an app as working only while its work goes well', () => {
     project.start('w', { app: 'worker', isIdle: true });
-    publishWithErrors(0, 30);
+    project.publishWithErrors(0, 30);
     expect(workingAppsOf(project.ledger!.window, project.now)).toEqual(['web']);
     project.errorShare = 1;
     project.run(15);
@@ -246,10 +238,10 @@ describe('failed work', () => {
   });
 
   it('does not date a failure by a blip before the change', () => {
-    publishWithErrors(1, 10);
+    project.publishWithErrors(1, 10);
     project.errorShare = 0;
     project.run(30);
-    const bad = publishWithErrors(1, 30);
+    const bad = project.publishWithErrors(1, 30);
     expect(project.healthOf(bad)?.suspects[0]).toBe(bad);
   });
 
@@ -266,16 +258,16 @@ describe('failed work', () => {
   it('does not blame changes during a fresh incident', () => {
     project.errorShare = 1;
     project.run(10);
-    const changes = [publishWithErrors(1, 2), publishWithErrors(1, 200)];
+    const changes = [project.publishWithErrors(1, 2), project.publishWithErrors(1, 200)];
     expect(statesOf(...changes)).toEqual(['failing-before', 'failing-before']);
   });
 
   it('counts the healthy time of a fix, and finds a bad change although the baseline is an outage', () => {
     project.errorShare = 1;
     project.run(600);
-    const fix = publishWithErrors(0, 90);
+    const fix = project.publishWithErrors(0, 90);
     expect(project.healthOf(fix)?.healthyMs).toBeGreaterThan(60_000);
-    expect(statesOf(fix, publishWithErrors(1, 30))).toEqual(['failing-before', 'worse']);
+    expect(statesOf(fix, project.publishWithErrors(1, 30))).toEqual(['failing-before', 'worse']);
   });
 
   it('drops an outage from the baseline once the app works, even if no failure was called', () => {
@@ -283,34 +275,34 @@ describe('failed work', () => {
     project.errorShare = 1;
     project.run(600);
     project.hasCandidate = false;
-    publishWithErrors(0, 100);
-    expect(statesOf(publishWithErrors(1, 30))).toEqual(['worse']);
+    project.publishWithErrors(0, 100);
+    expect(statesOf(project.publishWithErrors(1, 30))).toEqual(['worse']);
   });
 
   it('finds a bad change right after a long outage has ended its window', () => {
-    publishWithErrors(1, 900);
+    project.publishWithErrors(1, 900);
     project.errorShare = 0;
     project.run(20);
     expect(project.window.closedAt).not.toBeNull();
-    expect(statesOf(publishWithErrors(0.4, 100))).toEqual(['worse']);
+    expect(statesOf(project.publishWithErrors(0.4, 100))).toEqual(['worse']);
   });
 
   it('finds a bad change right after a recovery and a roll-over', () => {
-    publishWithErrors(1, 1_900);
-    publishWithErrors(0, 90);
+    project.publishWithErrors(1, 1_900);
+    project.publishWithErrors(0, 90);
     expect(project.windows.size).toBe(2);
-    expect(statesOf(publishWithErrors(0.4, 100))).toEqual(['worse']);
+    expect(statesOf(project.publishWithErrors(0.4, 100))).toEqual(['worse']);
   });
 
   it('does not roll over while requests begin to fail, which would lose a report', () => {
-    for (let count = 0; count < 4; count++) publishWithErrors(0, 448);
+    for (let count = 0; count < 4; count++) project.publishWithErrors(0, 448);
     project.errorShare = 0.4;
     project.run(10);
     expect([project.windows.size, project.ledger?.window.apps[0]?.failures]).toEqual([1, []]);
   });
 
   it('announces a failure that begins in the last minute, with the change as a less likely cause', () => {
-    const index = publishWithErrors(0, 570);
+    const index = project.publishWithErrors(0, 570);
     project.errorShare = 1;
     project.run(60);
     expect(project.healthOf(index)).toMatchObject({ state: 'watching', healthyMs: 0 });
@@ -333,7 +325,7 @@ describe('failed work', () => {
     project.endAll({ hasLeft: true });
     project.start('a', { isIdle: true });
     recycle(20);
-    const index = publishWithErrors(errorShare, 0);
+    const index = project.publishWithErrors(errorShare, 0);
     recycle(205);
     expect(statesOf(index)).toEqual([state]);
   });
@@ -341,7 +333,7 @@ describe('failed work', () => {
 
 describe('rollouts', () => {
   it('blames no published change for the errors and crashes of holders', () => {
-    publishWithErrors(0, 20);
+    project.publishWithErrors(0, 20);
     project.hasCandidate = true;
     project.rolloutStartedAt = project.now;
     project.errorShare = 1;
@@ -355,11 +347,11 @@ describe('rollouts', () => {
     project.hasCandidate = true;
     project.rolloutStartedAt = project.now;
     project.run(60);
-    expect(statesOf(publishWithErrors(1, 30))).toEqual(['worse']);
+    expect(statesOf(project.publishWithErrors(1, 30))).toEqual(['worse']);
   });
 
   it('blames a change whose failures began just before a rollout', () => {
-    const bad = publishWithErrors(1, 10);
+    const bad = project.publishWithErrors(1, 10);
     project.hasCandidate = true;
     project.rolloutStartedAt = project.now;
     project.run(20);
@@ -370,14 +362,14 @@ describe('rollouts', () => {
     project.hasCandidate = true;
     project.rolloutStartedAt = project.now;
     project.run(60);
-    const bad = publishWithErrors(1, 10);
+    const bad = project.publishWithErrors(1, 10);
     project.hasCandidate = false;
     project.run(20);
     expect(statesOf(bad)).toEqual(['worse']);
   });
 
   it('suspects a change again when the rollout of its fix is halted', () => {
-    const bad = publishWithErrors(1, 40);
+    const bad = project.publishWithErrors(1, 40);
     Object.assign(project, { hasCandidate: true, rolloutStartedAt: project.now, errorShare: 0 });
     project.run(200);
     expect(statesOf(bad)).toEqual(['recovered']);
@@ -390,7 +382,7 @@ describe('rollouts', () => {
     project.hasCandidate = true;
     project.run(60);
     project.hasCandidate = false;
-    expect(statesOf(publishWithErrors(1, 60))).toEqual(['worse']);
+    expect(statesOf(project.publishWithErrors(1, 60))).toEqual(['worse']);
   });
 });
 
@@ -406,8 +398,8 @@ describe('the watch', () => {
   });
 
   it.each(['hang', 'fail'])('counts no more than one report as healthy if requests %s', (fault) => {
-    publishWithErrors(0, 62);
-    const bad = publishWithErrors(0.4, 0);
+    project.publishWithErrors(0, 62);
+    const bad = project.publishWithErrors(0.4, 0);
     for (const process of project.processes) process.isIdle = fault === 'hang';
     for (let second = 0; second < 30; second++) {
       project.run(1);
@@ -416,7 +408,7 @@ describe('the watch', () => {
   });
 
   it('does not count the time that a new leader has missed as healthy', () => {
-    const index = publishWithErrors(0, 61);
+    const index = project.publishWithErrors(0, 61);
     project.ledger = undefined;
     project.hasGap = true;
     project.run(30);
@@ -427,7 +419,9 @@ describe('the watch', () => {
 
   it('names an app that uses the change but shows no work', () => {
     project.start('w', { app: 'worker', isIdle: true });
-    expect(project.healthOf(publishWithErrors(0, 610))?.message).toMatch(/Too little work was measured for worker/);
+    expect(project.healthOf(project.publishWithErrors(0, 610))?.message).toMatch(
+      /Too little work was measured for worker/,
+    );
   });
 
   it('cannot tell about a change with more configs than clients are asked about', () => {
@@ -456,7 +450,7 @@ describe('the watch', () => {
     project.run(10);
     project.endAll({ hasLeft: true });
     project.run(3);
-    const index = publishWithErrors(0.4, 3);
+    const index = project.publishWithErrors(0.4, 3);
     if (successorCount > 0) project.start('a', { pool: 'p' });
     project.run(610);
     expect(statesOf(index)).toEqual([state]);
@@ -464,14 +458,14 @@ describe('the watch', () => {
 
   it('opens no window for configs that no instance follows', () => {
     for (const process of project.processes) process.keys = ['limits'];
-    expect(statesOf(publishWithErrors(1, 60))).toEqual([undefined]);
+    expect(statesOf(project.publishWithErrors(1, 60))).toEqual([undefined]);
     expect(project.writeCount).toBe(0);
   });
 
   it('watches a change that is made between two starts of the app', () => {
     project.endAll({ hasLeft: true });
     project.run(60);
-    const bad = publishWithErrors(1, 20);
+    const bad = project.publishWithErrors(1, 20);
     project.start('a');
     project.run(35);
     expect(statesOf(bad)).toEqual(['worse']);
@@ -480,7 +474,7 @@ describe('the watch', () => {
   it('cannot tell if a busy app stops getting work, although another one works', () => {
     project.start('c', { app: 'api' });
     project.run(60);
-    const index = publishWithErrors(0, 20);
+    const index = project.publishWithErrors(0, 20);
     for (const process of project.processes) process.isIdle = process.app === 'web';
     project.run(600);
     expect(statesOf(index)).toEqual(['unknown']);
@@ -497,10 +491,10 @@ describe('the watch', () => {
   });
 
   it('resumes under new leaders, which announce nothing twice', () => {
-    const good = publishWithErrors(0, 200);
+    const good = project.publishWithErrors(0, 200);
     project.ledger = undefined;
     project.run(410);
-    const bad = publishWithErrors(1, 10);
+    const bad = project.publishWithErrors(1, 10);
     for (const errorShare of [1, 1, 0]) {
       project.ledger = undefined;
       project.errorShare = errorShare;
@@ -511,17 +505,17 @@ describe('the watch', () => {
   });
 
   it('leaves a new leader no suspicion that has ended', () => {
-    publishWithErrors(0, 115);
+    project.publishWithErrors(0, 115);
     project.errorShare = 1;
     project.run(15);
     project.errorShare = 0;
     project.run(40);
     project.ledger = undefined;
-    expect(statesOf(publishWithErrors(1, 40))).toEqual(['worse']);
+    expect(statesOf(project.publishWithErrors(1, 40))).toEqual(['worse']);
   });
 
   it('cannot tell during a gap, or after a long one', () => {
-    const index = publishWithErrors(0, 60);
+    const index = project.publishWithErrors(0, 60);
     project.hasGap = true;
     project.run(240);
     expect(project.healthOf(index)).toMatchObject({ state: 'watching', healthyMs: 0 });
@@ -531,7 +525,7 @@ describe('the watch', () => {
   });
 
   it('cannot tell after a restore', () => {
-    const index = publishWithErrors(0, 500);
+    const index = project.publishWithErrors(0, 500);
     project.windows.set(project.window.id, closeWindow(project.window, project.now));
     project.run(200);
     expect(statesOf(index)).toEqual(['unknown']);
@@ -551,7 +545,7 @@ describe('the watch', () => {
   });
 
   it('keeps the log bounded if such changes meet a short failure every minute', () => {
-    for (let second = 0; second < 3_600; second++) publishWithErrors(second % 60 < 2 ? 1 : 0, 1);
+    for (let second = 0; second < 3_600; second++) project.publishWithErrors(second % 60 < 2 ? 1 : 0, 1);
     expect(project.window.keys[0]?.replacedDuringSigns).toBeDefined();
     expect(project.writeCount).toBeLessThan(40);
   });
