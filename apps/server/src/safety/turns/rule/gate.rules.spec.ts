@@ -164,6 +164,11 @@ it.each([
   expect(app.ask('b')).toBe(status);
 });
 
+it('lets one failing instance try a change that is older than the onset, if no turn has tried it', () => {
+  setTrouble('worse', 'ab');
+  expect(app.askAll('cab')).toEqual(['a']);
+});
+
 describe('an app that is worse after its first restart', () => {
   beforeEach(() => {
     app.prove();
@@ -283,6 +288,16 @@ describe('an app that is worse after its first restart', () => {
     app.now += 60_000;
     app.work = { provenIndex: 0, recoveredAt: app.now };
     expect([app.ask('b'), app.ask('c', { candidates })]).toEqual(['stopped', 'granted']);
+  });
+
+  it('stays stopped if a staged fix has reached the failing instance in its turn for another config', () => {
+    const candidates = app.startRollout();
+    app.publish('other');
+    app.ask('a', { keys: ['other'], candidates });
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    app.now += 60_000;
+    app.work = { provenIndex: 0, recoveredAt: app.now };
+    expect(app.ask('b', { keys: ['env', 'other'] })).toBe('stopped');
   });
 
   it('stops only the value that a staged fix replaces, once the app has recovered with that fix', () => {

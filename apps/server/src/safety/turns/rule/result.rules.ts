@@ -24,6 +24,7 @@ import {
   latestChangesOf,
   replaceTurn,
   type RestartFailure,
+  type Round,
   type Stop,
   type Trial,
   type Turn,
@@ -85,7 +86,7 @@ function withoutFailedStart(app: AppTurns, { instance }: Start): AppTurns {
 }
 
 /** Returns the current value of the change's config, if the service started with it. */
-function findLoaded({ values }: Start, { key }: Change, current: CurrentValues): Change | undefined {
+function findLoaded({ values }: Start, { key }: Pick<Change, 'key'>, current: CurrentValues): Change | undefined {
   const latest = current.changeOf(key, values.candidates);
   return latest && includesChange(values, latest) ? latest : undefined;
 }
@@ -175,10 +176,7 @@ function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now:
 function finish(app: AppTurns, turn: Turn, healthy: Start, current: CurrentValues, now: number): AppTurns {
   const { values, instance, client } = healthy;
   const { finishedCount, finishedIndexes = [], proven, finishers, trial, recentFinishes } = app.round;
-  // The service may have started with newer values than the turn's, such as a fix. Only those are then proven.
-  const tried = latestChangesOf(turn)
-    .map((change) => findLoaded(healthy, change, current) ?? change)
-    .filter((change) => includesChange(values, change));
+  const tried = listTriedChanges(app.round, turn, healthy, current);
   const earlier = proven.filter(({ key }) => !tried.some((change) => change.key === key));
   const start = { instance, at: now, grantedAt: turn.grantedAt, term: turn.term };
   const round = {
@@ -194,6 +192,21 @@ function finish(app: AppTurns, turn: Turn, healthy: Start, current: CurrentValue
     recentFinishes: [...selectRecent(recentFinishes, surveyLagMs, now), { instance, at: now }].slice(-maxFinishers),
   };
   return { ...withoutTurn(app, turn), round };
+}
+
+/**
+ * The service may have started with newer values than the turn's, such as a fix. Only those are then proven. A new
+ * candidate of another config counts too, because the published value that it hides has not worked with it.
+ */
+function listTriedChanges(round: Round, turn: Turn, healthy: Start, current: CurrentValues): readonly Change[] {
+  const planned = latestChangesOf(turn)
+    .map((change) => findLoaded(healthy, change, current) ?? change)
+    .filter((change) => includesChange(healthy.values, change));
+  const unplannedCandidates = healthy.values.candidates
+    .filter(({ key }) => !planned.some((change) => change.key === key))
+    .flatMap((candidate) => findLoaded(healthy, candidate, current) ?? [])
+    .filter((change) => !hasStartedWith(round, [change]));
+  return [...planned, ...unplannedCandidates];
 }
 
 const findTrialIndex = (changes: readonly Change[]): Trial['index'] =>
