@@ -110,7 +110,8 @@ export const signalRules: Readonly<Record<SignalKind, SignalRule>> = {
   latency: { isNoisy: true, label: 'per response', score: scoreLatency },
 };
 
-const formatNumber = (number: number): string => Math.round(number).toLocaleString('en-US');
+const numberFormat = new Intl.NumberFormat('en-US');
+const formatNumber = (number: number): string => numberFormat.format(Math.round(number));
 
 const formatFailures = ({ all, bad }: Count): string => `${formatNumber(bad)} of ${formatNumber(all)}`;
 const formatMeanTime = ({ all, bad: totalMs }: Count): string => `${formatNumber(totalMs / Math.max(1, all))} ms`;
