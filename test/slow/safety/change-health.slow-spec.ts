@@ -1,10 +1,12 @@
 import { HistoryPruner } from '../../../apps/server/src/changes/retention/history-pruner';
 import { rollouts as rolloutsTable } from '../../../apps/server/src/content/pending-changes/rollouts.table';
+import { RecentChanges } from '../../../apps/server/src/safety/change-health/observation/recent-changes';
 import { WindowConductor } from '../../../apps/server/src/safety/change-health/observation/window-conductor';
 import { WatchedProcesses } from '../../../apps/server/src/safety/change-health/observation/watched-processes';
 import { WindowSurvey } from '../../../apps/server/src/safety/change-health/observation/window-survey';
 import { RolloutConductor } from '../../../apps/server/src/safety/rollouts/conductor/rollout-conductor';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
+import { DomainEvents } from '../../../apps/server/src/storage/consensus/domain-events';
 import { eventually } from '../../support/common/eventually';
 import { skipSeconds } from '../../support/common/frozen-clock';
 import { HealthReporter } from '../../support/safety/health-reporter';
@@ -138,6 +140,32 @@ it('calls no app working while its holder fails, nor while that keeps the halted
   await restarted.post('applied', { index });
   await suite.run(10, 'good');
   expect(await workingApps()).toEqual(['web']);
+});
+
+it('reloads from the history in which apps a rollout has tested a change', async () => {
+  const { world, fixture } = suite;
+  const holder = await suite.connect({ instance: 'a' });
+  const rollouts = new Rollouts(world, fixture.project);
+  const items = [{ projectId: fixture.project.id, key: 'menu', operation: 'update', content: 2, expectedVersion: 1 }];
+  const stages = [{ percent: 100, seconds: 60 }];
+  const { id } = (await world.asAdmin('post', '/v1/requests').send({ title: 'Try', items, stages }).expect(201)).body;
+  expect(await rollouts.start(id)).toMatchObject({ status: 201 });
+  const consensus = world.app.get(ConsensusService);
+  const { attempt } = consensus.state.of(rolloutsTable).get(id)!;
+  for (let seconds = 0; seconds < 120 && (await rollouts.get(id)).state !== 'finished'; seconds += 5) {
+    const counters = { before: { seconds: 0 }, since: { seconds, responses: { all: 10 * seconds, bad: 0 } } };
+    const times = { uptimeMs: holder.uptimeMs, healthyMs: seconds * 1_000 };
+    await holder.post('health', { rollout: id, attempt, status: 'healthy', used: true, counters, ...times });
+    await world.app.get(RolloutConductor).runPass();
+    await suite.run(5, 'good');
+  }
+  await suite.publish(3);
+
+  const recentChanges = world.app.get(RecentChanges);
+  recentChanges.forget(fixture.project.id, () => true);
+  world.app.get(DomainEvents).emitReplaced(consensus.appliedIndex);
+  await recentChanges.loadMissed();
+  expect(recentChanges.of(fixture.project.id).map(({ testedIn }) => testedIn)).toEqual([['web'], undefined]);
 });
 
 it('sees a recovery behind a restarted agent only once it has applied its values', async () => {

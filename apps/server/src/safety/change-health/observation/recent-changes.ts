@@ -1,13 +1,15 @@
 import { Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { PinoLogger } from 'nestjs-pino';
+import { type EntityManager, In } from 'typeorm';
 import { Deadline } from '../../../common/deadline';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { History } from '../../../storage/consensus/history';
 import { onConfigChanges } from '../../../content/configs/config.events';
 import { rolloutChanged } from '../../../content/write-gate/rollout.events';
-import type { RolloutEntity } from '../../../content/pending-changes/rollout.entity';
+import { type Rollout, RolloutEventEntity } from '../../../content/pending-changes/rollout.entity';
+import { everLinkedOwnersOf } from '../../../content/secret-values/secret.rules';
 import { findPart } from '../../rollouts/conductor/rollout-parts';
 import { qualifyApp } from '../../instances/consumers.rules';
 import { hasWorkedWithChange } from '../../rollouts/rule/untried.rules';
@@ -52,7 +54,7 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
    */
   #missedIndex: number | undefined;
   /** The last rollout that has finished. Its event precedes those of the configs that it publishes. */
-  #finished: RolloutEntity | undefined;
+  #finished: Rollout | undefined;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
@@ -71,7 +73,8 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
       // Change health can be turned off in the settings.
       if (!this.windows.isEnabled) return;
       const keys = changes.map(({ key }) => key);
-      this.#note(projectId, { index, at: Date.parse(at), keys, testedIn: this.#findTestedApps(projectId, index) });
+      const rollout = this.#finished?.modIndex === index ? this.#finished : undefined;
+      this.#note(projectId, { index, at: Date.parse(at), keys, testedIn: this.#findTestedApps(projectId, rollout) });
     });
     this.events.onReplaced((appliedIndex) => {
       this.#missedIndex = appliedIndex;
@@ -121,22 +124,42 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
     for (const { projectId } of openRowsOf(this.consensus.state)) {
       const window = this.windows.openIn(projectId);
       if (!window) continue;
-      const stored = await this.history.at(missedIndex, Deadline.after(loadTimeoutMs), (transaction) =>
-        transaction.query<StoredChange[]>(storedChangesSql, [projectId, window.watchesFrom, missedIndex]),
+      const missed = await this.history.at(missedIndex, Deadline.after(loadTimeoutMs), (transaction) =>
+        this.#load(transaction, projectId, window.watchesFrom, missedIndex),
       );
       // Another snapshot has arrived meanwhile, or another call has finished first.
       if (this.#missedIndex !== missedIndex) return;
-      const missed = stored.toReversed().map(toNotedChange);
       const later = this.of(projectId).filter(({ index }) => index > missedIndex);
       this.#replace(projectId, [...missed, ...later]);
     }
     this.#missedIndex = undefined;
   }
 
-  #findTestedApps(projectId: string, index: number): readonly string[] | undefined {
+  /** Returns the project's changes between these log indexes, oldest first. */
+  async #load(
+    transaction: EntityManager,
+    projectId: string,
+    fromIndex: number,
+    toIndex: number,
+  ): Promise<readonly NotedChange[]> {
+    const stored = await transaction.query<StoredChange[]>(storedChangesSql, [projectId, fromIndex, toIndex]);
+    const finished = await transaction.findBy(RolloutEventEntity, {
+      projectId: In([projectId, ...everLinkedOwnersOf(this.consensus.state, projectId)]),
+      index: In(stored.map(({ index }) => Number(index))),
+      type: 'finished',
+    });
+    return stored.toReversed().map((row) => {
+      const index = Number(row.index);
+      const rollout = finished.find((event) => event.index === index);
+      return { index, at: row.createdAt.getTime(), keys: row.keys, testedIn: this.#findTestedApps(projectId, rollout) };
+    });
+  }
+
+  /** `rollout` is the one that has published a change, if there is one. */
+  #findTestedApps(projectId: string, rollout: Rollout | undefined): readonly string[] | undefined {
     // A finished rollout has a reason only if it was finished early.
-    if (this.#finished?.modIndex !== index || this.#finished.reason !== null) return undefined;
-    const part = findPart(this.consensus.state, this.#finished, projectId);
+    if (!rollout || rollout.reason !== null) return undefined;
+    const part = findPart(this.consensus.state, rollout, projectId);
     if (!part) return undefined;
     const prefix = qualifyApp(part.consumerName, '');
     // An app that counts no requests only has to stay up.
@@ -174,9 +197,3 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
     }
   }
 }
-
-const toNotedChange = ({ index, createdAt, keys }: StoredChange): NotedChange => ({
-  index: Number(index),
-  at: createdAt.getTime(),
-  keys,
-});

@@ -157,13 +157,21 @@ function weighLosses(view: AppView): { losses: readonly Loss[]; findings: readon
   return { losses, findings: judgeLosses(backdatedView, losses) };
 }
 
+/**
+ * An inconclusive loss is suspicious until an orchestrator has had the time to replace the process. The successor of a
+ * restarted process may crash too, and so must also last twice as long as that did.
+ */
+function suspicionMsOf(loss: Loss, view: AppView): number {
+  const restarted = holdersOf(view).find((holder) => holder.group === restartedGroup && isLossOf(loss, holder));
+  const lifeMs = restarted ? loss.at - restarted.startedAt : 0;
+  return replacementMs + 2 * lifeMs;
+}
+
 /** Returns at most one symptom: lost processes, or else missing ones, or else the clean exit of all. */
 export function findEndedProcesses(context: AppContext, view: AppView): readonly Symptom[] {
   const { losses, findings } = weighLosses(view);
   const isConclusive = findings.some((finding) => finding.isConclusive);
-  // Inconclusive losses are suspicious until an orchestrator has had the time to replace them. The losses of restarted
-  // processes stay suspicious, because their successors may crash too.
-  const isRecent = losses.some(({ at, group }) => group === restartedGroup || view.now - at <= replacementMs);
+  const isRecent = losses.some((loss) => view.now - loss.at <= suspicionMsOf(loss, view));
   if (isConclusive || (findings.length > 0 && isRecent))
     return [{ ...toSymptom('losses', findLatestLost(view, losses), context, view), isConclusive }];
 

@@ -10,7 +10,6 @@ import { affectsWholeApp } from './failure-kinds.rules';
 import { maxOfferedKeyBytes } from './noted-changes';
 import { hasChange, valuesOf } from './running-values.rules';
 import { countsRequests } from './samples.rules';
-import { indexesOf } from './suspects.rules';
 import {
   type HealthWindow,
   isOngoing,
@@ -46,16 +45,10 @@ export function findLastGoodIndexes(window: HealthWindow, app: string): Readonly
   return indexes;
 }
 
-const selectRolledOut = (
-  { app, rolledOutIndexes }: LastGood,
-  changes: readonly NotedChange[],
-): readonly NotedChange[] =>
-  changes.filter(({ index, testedIn }) => testedIn?.includes(app) || rolledOutIndexes?.includes(index));
-
 /** Returns the app's untested changes at the beginning of a step. `readChanges` are the window's changes that it uses. */
 export function findUntested(lastGood: LastGood, readChanges: readonly NotedChange[]): readonly UntestedChange[] {
   const newChanges = readChanges.filter(({ index }) => index > lastGood.index);
-  const rolledOut = selectRolledOut(lastGood, newChanges);
+  const rolledOut = newChanges.filter(({ testedIn }) => testedIn?.includes(lastGood.app));
   // A rollout also tests the earlier changes of its configs.
   const wasRolledOut = (change: NotedChange): boolean =>
     rolledOut.some(({ index, keys }) => index >= change.index && change.keys.every((key) => keys.includes(key)));
@@ -114,14 +107,10 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   const fixIndex = Math.max(0, ...app.failures.filter(affectsWholeApp).map(({ recoveredAfter = 0 }) => recoveredAfter));
   // A younger change is examined again in the next step, because the app may not have reported its use yet.
   const examined = changes.findLast(({ at }) => now - at >= minTestMs);
-  const previous = lastGoodOf(window, app.app);
-  const index = Math.max(previous.index, examined?.index ?? 0, fixIndex);
-  const rolledOut = selectRolledOut(previous, changes).filter((change) => change.index > index);
   return {
     app: app.app,
-    index,
+    index: Math.max(lastGoodOf(window, app.app).index, examined?.index ?? 0, fixIndex),
     untested: selectStillUntested(addUntested(untested, unlisted), { fixIndex, signsSince }, context),
-    rolledOutIndexes: rolledOut.length > 0 ? indexesOf(rolledOut) : undefined,
   };
 }
 
@@ -171,9 +160,9 @@ function decideOnEvidence(
 ): Decision | undefined {
   const { window, app, now } = context;
   if (isSuspectIn(app, change)) return staysUntested(change);
-  // Suppose that A breaks the app, and B replaces A during that failure. If A became a last good value while B is
-  // untested, a Restore of B would return to A.
-  if (untestedSuccessor && wasSuspectAt(change, untestedSuccessor, app)) return staysUntested(change);
+  // Suppose that A breaks the app, or fails to fix it, and B replaces A during that failure. If A became a last good
+  // value while B is untested, a Restore of B would return to A.
+  if (untestedSuccessor && wasReplacedDuringFailure(change, untestedSuccessor, app)) return staysUntested(change);
   if (isHiddenByFix(change, context)) return staysUntested({ ...change, hiddenUntil: now });
 
   const wasPartOfRecovery = change.index <= fixIndex && !change.isPending && hasWorked(change, context);
@@ -194,9 +183,11 @@ function decideOnTime(change: UntestedChange, { signsSince }: TestFacts, context
   return ageMs < watchMs ? staysUntested(change) : endWatch(change, context);
 }
 
-/** Returns whether the change was the suspect of a failure that had not ended when its successor was made. */
-const wasSuspectAt = ({ index }: UntestedChange, successor: UntestedChange, { failures }: WatchedApp): boolean =>
-  failures.some(({ suspects, recoveredAt = Infinity }) => suspects.includes(index) && recoveredAt >= successor.at);
+/** A failure of a suspect counts even if it began only after its successor was made. */
+function wasReplacedDuringFailure({ index }: UntestedChange, successor: UntestedChange, app: WatchedApp): boolean {
+  const unended = app.failures.filter(({ recoveredAt = Infinity }) => recoveredAt >= successor.at);
+  return unended.some(({ suspects, onsetAt }) => onsetAt < successor.at || suspects.includes(index));
+}
 
 /**
  * Returns whether the change is a suspect whose config has a candidate in a running rollout. That candidate can end the

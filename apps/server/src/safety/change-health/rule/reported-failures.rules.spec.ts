@@ -1,5 +1,6 @@
 import { WatchedProject } from '../../../../../../test/support/safety/watched-project';
 import { findLastGoodIndexes } from './last-good.rules';
+import { watchMs } from './window.rules';
 
 let project: WatchedProject;
 beforeEach(() => {
@@ -43,6 +44,20 @@ describe('reported failures', () => {
     project.run(120);
     project.processes[0]!.failures = [];
     publishWithErrors(1, 40);
+    expect([...findLastGoodIndexes(project.window, 'web')]).toEqual([['checkout', unparsed - 1]]);
+  });
+
+  it('restores no attempt at a fix that was replaced before the recovery', () => {
+    for (const process of project.processes) process.isIdle = true;
+    const unparsed = project.publish();
+    project.processes[0]!.failures = [{ key: 'checkout', kind: 'parse', at: project.now }];
+    project.run(20);
+    project.publish();
+    project.run(watchMs / 1_000);
+    project.publish();
+    project.processes[0]!.failures = [];
+    project.run(20);
+    expect(statesOf(unparsed)).toEqual(['recovered']);
     expect([...findLastGoodIndexes(project.window, 'web')]).toEqual([['checkout', unparsed - 1]]);
   });
 

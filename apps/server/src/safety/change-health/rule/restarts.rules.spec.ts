@@ -287,6 +287,20 @@ describe('a restart', () => {
     expect(project.transitions).toMatchObject([{ failure: { suspects: [], lessLikely: [index] } }]);
   });
 
+  it('tests a change once the successor of a process that crashed early has lasted', () => {
+    const index = publish('new', 700);
+    project.end(a, { hasLeft: true });
+    project.restart(b);
+    project.run(5);
+    project.end(project.processes.at(-1)!, { hasLeft: false });
+    project.run(2);
+    project.start('b', { startupContent: 'new' });
+    project.run(170);
+    expect(project.healthOf(index)).toMatchObject({ reason: 'inconclusive' });
+    project.run(440);
+    expect(statesOf(index)).toEqual(['no-harm-seen']);
+  });
+
   describe('after a change and its undo', () => {
     beforeEach(() => {
       publish('base', 700);

@@ -1,6 +1,5 @@
 import { type ScriptedProcess, WatchedProject } from '../../../../../../test/support/safety/watched-project';
 import { findLastGoodIndexes } from './last-good.rules';
-import { NotedChanges } from './noted-changes';
 import { workingAppsOf } from './window.rules';
 
 interface Instance {
@@ -260,15 +259,4 @@ it('suspects no change that a rollout has tested', () => {
   project.errorShare = 1;
   project.run(30);
   expect(project.transitions).toMatchObject([{ failure: { suspects: [], lessLikely: [1_000] } }]);
-});
-
-it('does not restore the value that a rollout has replaced, although a new leader has forgotten that rollout', () => {
-  const rolledOut = { index: 1_000, at: project.now, keys: ['limits'] };
-  project.noted.note({ ...rolledOut, testedIn: ['web'] });
-  project.run(20);
-  project.noted = new NotedChanges();
-  project.noted.note(rolledOut);
-  project.noted.note({ index: 1_001, at: project.now, keys: ['banner'] });
-  project.run(10);
-  expect([...findLastGoodIndexes(project.ledger!.window, 'web')]).toEqual([]);
 });

@@ -91,8 +91,6 @@ export interface LastGood {
   readonly index: number;
   /** Oldest first. It also has the app's changes after `index`, as of the last step. */
   readonly untested: readonly UntestedChange[];
-  /** The changes after `index` that a rollout has tested. A node that has restarted no longer knows their `testedIn`. */
-  readonly rolledOutIndexes?: readonly number[] | undefined;
 }
 
 /** Summarizes the work of an app for its restart turns. */

@@ -4,7 +4,7 @@
 // `RolloutEntity` is a rollout's stored row, and `Progress` its parsed state (see ../rule/progress.rules.ts).
 import { everLinkedOwnersOf } from '../../../content/secret-values/secret.rules';
 import { keysOf } from '../../../content/write-gate/rollout.rules';
-import type { RolloutEntity } from '../../../content/pending-changes/rollout.entity';
+import type { Rollout, RolloutEntity } from '../../../content/pending-changes/rollout.entity';
 import { rollouts } from '../../../content/pending-changes/rollouts.table';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { type Consumer, qualifyApp } from '../../instances/consumers.rules';
@@ -15,8 +15,11 @@ import { type RoleLookup, rolesOf, selectionOf } from '../rule/cuts.rules';
 import { type Progress, progressOf } from '../rule/progress.rules';
 
 /** A rollout as it applies to the instances of one project: its own project, or a consumer. */
-export interface RolloutPart extends Pick<ParsedRollout, 'progress' | 'selection'> {
-  readonly rollout: RolloutEntity;
+export interface RolloutPart<Row extends Rollout = RolloutEntity> extends Pick<
+  ParsedRollout,
+  'progress' | 'selection'
+> {
+  readonly rollout: Row;
   /** Undefined in the rollout's own project. */
   readonly consumerName: string | undefined;
   /** The rollout's configs that this project has. */
@@ -34,9 +37,9 @@ interface ParsedRollout {
 }
 
 /** Each update of a rollout creates a new row. Without this cache, every consumer would parse that row again. */
-const parsedRollouts = new WeakMap<RolloutEntity, ParsedRollout>();
+const parsedRollouts = new WeakMap<Rollout, ParsedRollout>();
 
-function parse(rollout: RolloutEntity): ParsedRollout {
+function parse(rollout: Rollout): ParsedRollout {
   const cached = parsedRollouts.get(rollout);
   if (cached) return cached;
   const progress = progressOf(rollout);
@@ -59,7 +62,11 @@ export const qualifyName = <Name extends InstanceName>(consumerName: string | un
  * Returns undefined unless the project takes part. A consumer stops doing so as soon as it no longer links one of the
  * rollout's configs.
  */
-export function findPart(state: StateView, rollout: RolloutEntity, projectId: string): RolloutPart | undefined {
+export function findPart<Row extends Rollout>(
+  state: StateView,
+  rollout: Row,
+  projectId: string,
+): RolloutPart<Row> | undefined {
   const { progress, selection, roleOf, consumers } = parse(rollout);
   if (projectId === rollout.projectId)
     return { rollout, progress, selection, consumerName: undefined, keys: keysOf(rollout), roleOf };
