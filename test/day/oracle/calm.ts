@@ -33,8 +33,8 @@ const maxColdStartMs = 15_000;
 /** This much good work separates two failures. */
 const minCalmMs = 15_000;
 const maxExitDelayMs = 62_000;
-const coldOutage = 'cold starts in a row failed requests for over 15 s';
-const stopAfterChange = 'an app without an agent was stopped within a minute of a change, and stayed down';
+export const coldOutage = 'cold starts in a row failed requests for over 15 s';
+const stopAfterChange = 'an app without an agent was stopped within a minute of getting a change, and stayed down';
 
 export function checkOperations(day: Timeline): readonly Finding[] {
   const check = '8 clean stops raise no alarm';
@@ -63,8 +63,8 @@ const followsRemoval = (day: Timeline, { type, at }: Announcement): boolean =>
   listRemovals(day).some((removedAt) => at - maxVerdictDelayMs < removedAt && removedAt < at);
 
 /** One cold start is over before a verdict. Several without a pause of good work between them are a real outage. */
-function hadColdOutage(day: Timeline, at: number): boolean {
-  const from = Math.max(at - 6 * maxColdStartMs, day.findStartOfGoodWork(at, minCalmMs));
+export function hadColdOutage(day: Timeline, at: number): boolean {
+  const from = day.findStartOfGoodWork(at, minCalmMs);
   const cold = within(day.failures, from, at).filter(({ failure }) => failure === 'cold-start');
   const seconds = new Set(cold.map((request) => Math.floor(request.at / 1_000)));
   return seconds.size * 1_000 > maxColdStartMs;
@@ -80,7 +80,11 @@ function wasStoppedAfterChange(day: Timeline, alarmAt: number): boolean {
       return stage === previous?.stage ? [] : (previous?.at ?? from);
     }),
   );
-  const offerTimes = [...day.changes.map(({ at }) => at), ...stageStarts];
+  const candidates = day.rollouts.filter(({ to }) => to > stop.at).map(({ publish }) => publish.edit);
+  const holderStarts = day.runs
+    .filter((run) => candidates.some((edit) => hasLoaded(run, edit)))
+    .map(({ from }) => from);
+  const offerTimes = [...day.changes.map(({ at }) => at), ...stageStarts, ...holderStarts];
   return offerTimes.some((at) => at <= stop.at && stop.at - at <= maxExitDelayMs);
 }
 

@@ -4,7 +4,7 @@ import type { Edits } from '../world';
 import type { Finding } from './finding';
 import { findInstanceOutages, hasAlarm, recoveryMs } from './outages';
 import { countAwaitedRemoved, followsStopWhileStarting, removedInTurn, stoppedWhileStarting } from './restart-times';
-import { editsAt, hasLoaded, maxPauseMs, type Rollout, type Timeline, within } from './timeline';
+import { editsAt, findEndOfStart, hasLoaded, maxPauseMs, type Rollout, type Timeline, within } from './timeline';
 
 /** A failure or a crash is this old before the product can know of it. */
 const reportingMs = 10_000;
@@ -26,9 +26,8 @@ function checkConfirmation(day: Timeline, rollout: Rollout): Finding | undefined
   if (holders.length === 0) return undefined;
   const backTimes = holders.map((run) => {
     const drop = run.loads.find(({ at, edits }) => at > rollout.from && !edits.includes(rollout.publish.edit));
-    const next = day.runs.find(({ previous }) => previous === run);
     // An instance that has been removed is down.
-    return drop?.at ?? (next ? Math.min(next.readyAt, next.to) : Infinity);
+    return drop?.at ?? (run.next ? findEndOfStart(run.next) : Infinity);
   });
   const backAt = Math.max(rollout.to, ...backTimes);
   const confirmed = rollout.statements.find(({ recovery }) => recovery?.state === 'recovered');

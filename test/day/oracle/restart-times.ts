@@ -47,6 +47,10 @@ export const countAwaitedRemoved = (day: Timeline, { restarts, at }: TimedStatem
 export const listRemovals = (day: Timeline): readonly number[] =>
   day.runs.filter((run) => run.stoppedAt < Infinity && wasInTurn(day, run)).map(({ stoppedAt }) => stoppedAt);
 
+/** Returns whether the product may still be waiting for such an instance at some time in the period. */
+export const awaitsRemoval = (day: Timeline, { from, to }: Period): boolean =>
+  listRemovals(day).some((removedAt) => from - removalWaitMs < removedAt && removedAt < to);
+
 function wasInTurn(day: Timeline, { instance, stoppedAt, readyAt, to }: Run): boolean {
   if (to < stoppedAt || stoppedAt < readyAt + handoverMs) return true;
   // The truth does not show a drain that has only just begun, or the turn of an instance that is out of the balancer.

@@ -4,8 +4,8 @@ import { countsRequests, formatSeconds, type Step, takesTurns } from '../history
 import { type Edits, supervisorDelayMs } from '../world';
 import type { Finding } from './finding';
 import { findHarm, wasAlreadyFailing } from './outages';
-import { findRestartDeadline, listRemovals, removalWaitMs, removedInTurn } from './restart-times';
-import { findArrival } from './suspects';
+import { awaitsRemoval, findRestartDeadline, removedInTurn } from './restart-times';
+import { findArrival, wasProvenDuringRemoval } from './suspects';
 import { type Change, editsAt, hasLoaded, type Timeline, within } from './timeline';
 
 const marginMs = 15_000;
@@ -42,8 +42,8 @@ function checkEnd(day: Timeline, { at, outcome }: Step, restore: Change | undefi
   const endedAt = findEnd(day, culprits, at);
   // An instance that is starting begins again with each new change.
   if (endedAt > deadline && day.stepsOf(['publish', 'undo'], at + 1, deadline).length > 0) return [];
-  const awaitsRemoved = listRemovals(day).some((removedAt) => at - removalWaitMs < removedAt && removedAt < deadline);
-  if (endedAt > deadline && awaitsRemoved) return [{ check, at, exemption: removedInTurn }];
+  if (endedAt > deadline && awaitsRemoval(day, { from: at, to: deadline }))
+    return [{ check, at, exemption: removedInTurn }];
   const violation = endedAt > deadline ? `the outage lasted ${formatSeconds(endedAt - at)} after Restore` : undefined;
   return [{ check, at, violation, measurement: { name: 'Restore to the end of the outage', ms: endedAt - at } }];
 }
@@ -77,7 +77,10 @@ function checkKept(day: Timeline, restore: Change): Finding {
       change.added.some((edit) => restore.removed.includes(edit)) &&
       day.provenAt(change) <= findArrival(day, change, restore.at - 1),
   );
+  const check = '4 Restore keeps proven changes';
+  if (lost.length > 0 && lost.every((change) => wasProvenDuringRemoval(day, change)))
+    return { check, at: restore.at, exemption: removedInTurn };
   const names = lost.flatMap(({ added }) => added).join(', ');
   const violation = lost.length > 0 ? `Restore removed ${names}, which had done 75 s of good work` : undefined;
-  return { check: '4 Restore keeps proven changes', at: restore.at, violation };
+  return { check, at: restore.at, violation };
 }

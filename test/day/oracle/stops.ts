@@ -40,8 +40,9 @@ function checkBlame(day: Timeline, { instance, from, to, firstRun }: FailedStart
     .filter(({ at }) => day.publishedAt(at).some((edit) => culprit.added.includes(edit)))
     .find(({ restarts }) => ![...restarts!.changes, ...(restarts!.laterChanges ?? [])].includes(culprit.index));
   if (!wrong) return { check, at: from };
-  if (wasSuperseded(day, culprit, firstRun.from))
-    return { check, at: from, exemption: 'its config changed again before the first start' };
+  const stoppingRun = day.runs.findLast((run) => run.instance === instance && run.to <= stops[0]!.at) ?? firstRun;
+  if (wasSuperseded(day, culprit, stoppingRun.from))
+    return { check, at: from, exemption: 'its config changed again before the start that stopped the turn' };
   if (day.wantedRunsAt(wrong.at).length === 1) return { check, at: from, exemption: 'no other instance waits' };
   return {
     check,

@@ -15,7 +15,8 @@ import {
   othersFailed,
   wasAlreadyFailing,
 } from './outages';
-import { type Change, type Timeline, within } from './timeline';
+import { countAwaitedRemoved, removedInTurn } from './restart-times';
+import { type Change, provingMs, type Timeline, within } from './timeline';
 
 /** Home shows a failed start immediately. That is no verdict of change health, which names the suspects. */
 const hasVerdict = (statements: Statements): boolean =>
@@ -47,6 +48,7 @@ export function checkCulprits(day: Timeline): readonly Finding[] {
 }
 
 export function checkProvenChanges(day: Timeline): readonly Finding[] {
+  const check = '3 a proven change is not likely';
   const blames = findBlames(day);
   const alarms = day.announcements.filter(({ type }) => type === 'health.worsened');
   return day.changes.flatMap((change): Finding | [] => {
@@ -55,12 +57,21 @@ export function checkProvenChanges(day: Timeline): readonly Finding[] {
     const blamedAt = blames.get(change.index);
     const isWronglyBlamed = blamedAt !== undefined && isProvenFor(blamedAt);
     if (!isWronglyBlamed && !alarms.some(({ at }) => isProvenFor(at))) return [];
+    if (isWronglyBlamed && wasProvenDuringRemoval(day, change))
+      return { check, at: blamedAt, exemption: removedInTurn };
     return {
-      check: '3 a proven change is not likely',
+      check,
       at: blamedAt ?? provenAt,
       violation: isWronglyBlamed ? `#${change.index} is likely, but was proven at ${formatTime(provenAt)}` : undefined,
     };
   });
+}
+
+/** The failure of a removed instance lasts while the product waits for it, and no work counts as good meanwhile. */
+export function wasProvenDuringRemoval(day: Timeline, change: Change): boolean {
+  const provenAt = day.provenAt(change);
+  const statements = within(day.statements, provenAt - provingMs, provenAt);
+  return statements.some((it) => hasAlarm(it) && countAwaitedRemoved(day, it) > 0);
 }
 
 /** Returns when the first of the culprits that are published at `at` was first used, or `at` if there is none. */

@@ -19,7 +19,7 @@ import type {
 const leaderChangeMs = 75_000;
 /** A longer time without a request interrupts steady work. */
 export const maxPauseMs = 3_000;
-const provingMs = 75_000;
+export const provingMs = 75_000;
 
 export interface Period {
   readonly from: number;

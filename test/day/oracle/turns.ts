@@ -3,18 +3,22 @@
 import { countsRequests, formatSeconds } from '../history';
 import type { EditName } from '../world';
 import { Availability, reportMs, type Turn } from './availability';
+import { coldOutage, hadColdOutage } from './calm';
 import type { Finding } from './finding';
 import { recoveryMs, wasAlreadyFailing } from './outages';
 import {
   allowForTurns,
+  awaitsRemoval,
   drainMs,
   findRestartDeadline,
   listBackOffs,
-  listRemovals,
-  removalWaitMs,
   removedInTurn,
 } from './restart-times';
 import { areEqual, type Change, containsChange, editsAt, hasLoaded, type Run, type Timeline, within } from './timeline';
+
+/** A holder of untested values counts as gone after this long. */
+const maxAbsenceMs = 180_000;
+const keptDown = 'a back-off keeps a holder down';
 
 export function checkTurns(day: Timeline): readonly Finding[] {
   const { turns } = new Availability(day);
@@ -49,8 +53,7 @@ function findExemption(day: Timeline, { instance, run, from }: Turn, edit: EditN
   if (lastRequest?.failure === 'sick' || lastRequest?.failure === 'incident') return 'the app was already failing';
   const others = day.runs.filter((other) => other.instance !== instance && other.from < from && hasLoaded(other, edit));
   if (others.every((other) => !day.isWanted(other.instance, from))) return 'the failing instance was removed';
-  if (listBackOffs(day).some((wait) => wait.from < from - drainMs && from - drainMs < wait.to))
-    return 'a back-off keeps a holder down';
+  if (listBackOffs(day).some((wait) => wait.from < from - drainMs && from - drainMs < wait.to)) return keptDown;
   const isAttempt = day.rollouts.some(
     ({ publish }) => publish.key === day.keyOf(edit) && isCandidateOf(day, run.next!, publish.edit),
   );
@@ -83,8 +86,11 @@ function checkCompletion(day: Timeline, change: Change, turns: readonly Turn[]):
   const stop = within(day.statements, at, until).find(
     ({ restarts }) => restarts?.state === 'stopped' && restarts.changes.includes(change.index),
   );
-  const awaitsRemoved = listRemovals(day).some((removedAt) => at - removalWaitMs < removedAt && removedAt < until);
-  if (awaitsRemoved && (stop || doneAt > deadline)) return { check, at, exemption: removedInTurn };
+  if (awaitsRemoval(day, { from: at, to: until }) && (stop || doneAt > deadline))
+    return { check, at, exemption: removedInTurn };
+  if (stop && hadColdOutage(day, stop.at)) return { check, at, exemption: coldOutage };
+  if (stop && listBackOffs(day).some(({ from, to }) => from + maxAbsenceMs <= stop.at && stop.at <= to + reportMs))
+    return { check, at, exemption: keptDown };
   if (stop) return { check, at, violation: `the restarts for #${change.index} stopped: ${stop.restarts?.text}` };
   if (doneAt > deadline)
     return { check, at, violation: `#${change.index} was not everywhere after ${formatSeconds(deadline - at)}` };
