@@ -134,7 +134,8 @@ export class RandomRun {
     try {
       this.#checkTokenPermissions(attempt);
       const { repeated } = await this.node.propose(attempt);
-      if (isUnstorable({ ...attempt.payload, content: '' }))
+      // Below cluster version 10, a session's `client` is dropped from the command.
+      if (isUnstorable({ ...attempt.payload, content: '', client: null }))
         throw new Error(`${type} accepted a value that the database cannot store`);
       tally[repeated ? 'repeated' : 'applied'] += 1;
       if (!repeated) tally.commands.set(name, (tally.commands.get(name) ?? 0) + 1);

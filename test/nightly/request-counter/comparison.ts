@@ -23,6 +23,10 @@ export async function runAndClose<T>(
   return test(service).finally(() => service.close());
 }
 
+/** The numbers are ports and process IDs. On a busy machine, asyncio's debug mode also reports slow callbacks. */
+const normalizeOutput = (text: string): string =>
+  text.replaceAll(/^Executing <.* took [\d.]+ seconds\n/gm, '').replaceAll(/\d+/g, 'N');
+
 /** Runs a server without and with the counter, sends it requests and then SIGTERM, and returns the counts. */
 export async function expectSameBehavior(scenario: Scenario): Promise<SignalTotals | undefined> {
   const { command, variables, paths, isCounted = true, comparesOutput = false } = scenario;
@@ -32,8 +36,7 @@ export async function expectSameBehavior(scenario: Scenario): Promise<SignalTota
       const responses = await service.request(...paths);
       if (counter && isCounted) await service.waitForCounts(paths.length);
       const exit = await (comparesOutput ? service.end('SIGTERM') : service.stop());
-      // The numbers are ports and process IDs.
-      const output = comparesOutput && [service.out, service.err].map((text) => text.replace(/\d+/g, 'N'));
+      const output = comparesOutput && [service.out, service.err].map(normalizeOutput);
       return { behavior: { responses, exit, output }, totals: counter?.counts.read() };
     });
   const plain = await observe();
