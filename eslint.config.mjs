@@ -16,7 +16,7 @@ const noClockOrRandomness = [
     message: 'The only clock is the entry header: use ctx.at.',
   },
   {
-    selector: "MemberExpression[object.name='Date'][property.name='now']",
+    selector: "MemberExpression[object.name='Date'][property.name='now'], CallExpression[callee.name='Date']",
     message: 'The only clock is the entry header: use ctx.at.',
   },
   {
@@ -42,6 +42,17 @@ const noTimersOrNetwork = ['setTimeout', 'setInterval', 'setImmediate', 'process
 const noLocale = {
   selector: 'Identifier[name=/^(Intl|localeCompare|toLocale[A-Z].*)$/]',
   message: "Replay reaches this file, and the result would depend on the node's locale and its version of ICU.",
+};
+
+const noLocalTime = {
+  selector:
+    'MemberExpression[property.name=/^([gs]et(FullYear|Month|Date|Day|Hours|Minutes|TimezoneOffset)|to(Date|Time)String)$/]',
+  message: "Replay reaches this file, and the result would depend on the node's time zone. Use the UTC method.",
+};
+
+const noSystemAccess = {
+  selector: "ImportDeclaration[importKind='value'][source.value=/^node:(?!crypto$)/]",
+  message: 'Replay reaches this file, so it must not depend on the machine. Pass the value in the payload.',
 };
 
 const importForSideEffects = {
@@ -132,7 +143,14 @@ export default [
     files: frozenFiles,
     languageOptions: { parser },
     rules: {
-      'no-restricted-syntax': ['error', ...noClockOrRandomness, noLocale, importForSideEffects],
+      'no-restricted-syntax': [
+        'error',
+        ...noClockOrRandomness,
+        noLocale,
+        noLocalTime,
+        noSystemAccess,
+        importForSideEffects,
+      ],
       'no-restricted-globals': ['error', ...noTimersOrNetwork],
     },
   },

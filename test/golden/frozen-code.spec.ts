@@ -26,4 +26,9 @@ describe('the code that replay reaches', () => {
       expect.stringMatching(/\/list-names\.ts: listNames has changed\. Replay reaches it through \w+ > .*listNames\.$/),
     ]);
   });
+
+  it("includes a feature's references, which decide what a deletion removes", () => {
+    const reported = explainChanges({ '[deletedWithProject(healthWindows)]': '[]' });
+    expect(reported).toContain('change-health.feature.ts: changeHealthFeature has changed');
+  });
 });

@@ -39,7 +39,7 @@ const replayedFeatureFields = new Set(['tables', 'commands', 'references', 'perm
 /** These fields of commands and tables serve the proposer and the database. New columns extend an `entity`. */
 const unreplayedFields = new Set(['admit', 'isExemptFromBudget', 'contendsFor', 'budgeted', 'entity', 'redactionOf']);
 
-/** These files only list commands and tables, and grow with every feature. */
+/** These files list the commands, tables and references. They have no logic to lint or mutate. */
 const isFeatureList = (file: string): boolean => /(\.feature|\/features)\.ts$/.test(file);
 
 function isUnreplayedField(file: string, node: Node): boolean {
@@ -133,12 +133,16 @@ export function findFrozenCode(read = readSource): readonly FrozenDeclaration[] 
   const frozen: FrozenDeclaration[] = [];
   for (const [declaration, users] of reached) {
     const { file, name, node } = declaration;
-    const reachedThrough = isFeatureList(file) ? [] : [...users, name];
-    if (!isFeatureList(file)) frozen.push({ ...declaration, reachedThrough });
+    // Every chain would begin with the same lists.
+    const chain = isFeatureList(file) ? [] : [...users, name];
+    frozen.push({ ...declaration, reachedThrough: [...users, name] });
     for (const used of [...variablesIn(node), basename(file)].flatMap((variable) => lookUp({ file, name: variable })))
-      if (!reached.has(used)) reached.set(used, reachedThrough);
+      if (!reached.has(used)) reached.set(used, chain);
   }
   return frozen;
 }
 
-export const findFrozenFiles = (): readonly string[] => [...new Set(findFrozenCode().map(({ file }) => file))];
+export const findFrozenLogic = (): readonly FrozenDeclaration[] =>
+  findFrozenCode().filter(({ file }) => !isFeatureList(file));
+
+export const findFrozenFiles = (): readonly string[] => [...new Set(findFrozenLogic().map(({ file }) => file))];

@@ -1,4 +1,4 @@
-import { findFrozenCode, readSource } from '../frozen/frozen-code';
+import { findFrozenLogic, readSource } from '../frozen/frozen-code';
 import { isPropertyName, nameOf, type Node, walk } from '../frozen/syntax-tree';
 
 /** An expression of the frozen code, and the ways to change it. */
@@ -88,7 +88,7 @@ function replacementsByPosition(node: Node, parent: Node | undefined, field: str
 /** Lists the expressions that can be mutated, and their operands, whose values tell whether a mutation would matter. */
 export function findSites(): readonly Site[] {
   const sites: Site[] = [];
-  for (const [file, declarations] of Map.groupBy(findFrozenCode(), ({ file }) => file)) {
+  for (const [file, declarations] of Map.groupBy(findFrozenLogic(), ({ file }) => file)) {
     const source = readSource(file);
     for (const declaration of new Set(declarations.map(({ node }) => node))) {
       walk(declaration, (node, parent, field) => {

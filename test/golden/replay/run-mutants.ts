@@ -1,10 +1,12 @@
 /**
  * Usage: `run-mutants.ts [SEED [COUNT [FOLDER]]]`. Mutates the frozen code at random until COUNT mutants have changed a
- * stored result in new random logs, and in those captured in FOLDER. The recorded logs should detect these mutants.
+ * stored result in new random logs, and in those captured in FOLDER. The recorded logs should detect nearly all,
+ * and the fingerprints must detect the rest.
  */
 import { hash } from 'node:crypto';
 import { createContext, runInContext } from 'node:vm';
 import { clusterVersionFloor } from '../../../apps/server/src/common/release';
+import { explainChanges } from '../frozen/fingerprints';
 import { readCapturedLogs, readRecordedLogs, type RecordedLog, releasesWithLogs } from './log-files';
 import { describeSite, findSites, type Site } from './mutations';
 import { type Build, loadBuild, loadProbedBuild } from './probed-build';
@@ -66,6 +68,11 @@ function loadMutant({ site: { file, source, node }, replacement }: Mutant): Buil
   return loadBuild(new Map([[file, mutated]]));
 }
 
+function changesFingerprint({ site: { source, node }, replacement }: Mutant): boolean {
+  const mutated = `${source.slice(0, node.start)}(${replacement})${source.slice(node.end)}`;
+  return explainChanges((original) => (original === source ? mutated : original)) !== '';
+}
+
 const timedContext = createContext();
 
 function differs(build: Build, log: RecordedLog): boolean {
@@ -84,6 +91,8 @@ function attempt<Result>(run: () => Result, fallback: Result): Result {
 }
 
 async function main(): Promise<void> {
+  const explanation = explainChanges();
+  if (explanation !== '') throw new Error(explanation);
   const recorded = releasesWithLogs.flatMap(readRecordedLogs);
   const examples = recorded.filter((log) => JSON.stringify(log).length <= maxExampleChars);
   const logs = folder === undefined ? [] : [...readCapturedLogs(folder)];
@@ -94,7 +103,7 @@ async function main(): Promise<void> {
   const sites = findSites();
   const [recordedLogsOf, independentLogsOf] = [indexBySite(sites, recorded), indexBySite(sites, independent)];
 
-  const tally = { drawn: 0, changing: 0, detected: 0 };
+  const tally = { drawn: 0, changing: 0, detected: 0, byFingerprint: 0 };
   for (const mutant of shuffleMutants(sites)) {
     if (tally.changing === Number(count)) break;
     tally.drawn += 1;
@@ -103,12 +112,19 @@ async function main(): Promise<void> {
     // A mutant that crashes first is too easy to detect, and does not count.
     if (!build || !attempt(() => candidates.some((log) => differs(build, log)), false)) continue;
     tally.changing += 1;
-    if (attempt(() => recordedLogsOf(mutant.id).some((log) => differs(build, log)), true)) tally.detected += 1;
-    else console.log(`NOT DETECTED: ${describeSite(mutant.site)} => ${mutant.replacement.replaceAll(/\s+/g, ' ')}`);
+    if (attempt(() => recordedLogsOf(mutant.id).some((log) => differs(build, log)), true)) {
+      tally.detected += 1;
+      continue;
+    }
+    const isReported = changesFingerprint(mutant);
+    if (isReported) tally.byFingerprint += 1;
+    const edit = `${describeSite(mutant.site)} => ${mutant.replacement.replaceAll(/\s+/g, ' ')}`;
+    console.log(`${isReported ? 'Only its fingerprint detects' : 'NOT DETECTED:'} ${edit}`);
   }
-  const { drawn, changing, detected } = tally;
-  console.log(`${changing} of ${drawn} mutants changed a stored result. The recorded logs detected ${detected}.`);
-  if (detected < minDetectedShare * Number(count)) process.exitCode = 1;
+  const { drawn, changing, detected, byFingerprint } = tally;
+  console.log(`${changing} of ${drawn} mutants changed a stored result.`);
+  console.log(`The recorded logs detected ${detected}, and the fingerprints ${byFingerprint} more.`);
+  if (detected < minDetectedShare * Number(count) || detected + byFingerprint < changing) process.exitCode = 1;
 }
 
 void main();
