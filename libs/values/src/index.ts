@@ -101,6 +101,7 @@ export type { LineConflict } from './merge/merge-lines';
 export {
   escapedPlaceholderStart,
   hasTemplateConstructs,
+  holdsPlainData,
   parseTemplate,
   templateFilters,
   templateText,

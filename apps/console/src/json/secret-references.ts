@@ -32,9 +32,6 @@ export const templateIn = (json: JsonNode): string | undefined => templateText(s
 /** Whether the value is a secret reference or a template, in whose place services receive a string. */
 export const resolvesToString = (json: JsonNode): boolean => isSecretOrTemplate(shallowValueOf(json));
 
-export const containsTemplate = (text: string): boolean =>
-  text.includes('"$template"') && [...text.matchAll(referencePattern)].some(([, kind]) => kind === 'template');
-
 /** Whether a JSON text may contain a secret reference or a template. */
 export const mayUseSecrets = (text: string): boolean => /"\$(?:secret|template)"/.test(text);
 

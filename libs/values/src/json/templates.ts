@@ -11,6 +11,13 @@ export function templateText(value: JsonValue | undefined): string | undefined {
 export const textOf = (value: JsonValue | undefined): string | undefined =>
   typeof value === 'string' ? value : templateText(value);
 
+/** Matches a template in JSON text. It cannot match inside a string, where the quotes are escaped. */
+const templateInJson = /\{\s*"\$template"\s*:\s*"[^"\\]*(?:\\.[^"\\]*)*"\s*\}/;
+
+/** Whether services receive the `$template` values of a stored config unchanged. The server decides that on each write. */
+export const holdsPlainData = (config: { content: { text: string }; hasTemplates?: boolean | undefined }): boolean =>
+  !config.hasTemplates && templateInJson.test(config.content.text);
+
 export const templateFilters = ['url', 'json', 'xml', 'base64'] as const;
 
 export type TemplateFilter = (typeof templateFilters)[number];

@@ -35,7 +35,7 @@ import { yesOption } from '../shared/risky-changes';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { patchForEdit } from './config-patch';
 import { requireKey } from '../../api/config-path';
-import { configUrlPath, holdsPlainData, requireConfig, type StoredConfig } from '../shared/stored-config';
+import { configUrlPath, isShownAsPlainData, requireConfig, type StoredConfig } from '../shared/stored-config';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { findNewPasswords, offerSecrets } from '../secrets/offer-secrets';
 import { findPasswordFields } from '../secrets/secret-fields';
@@ -174,7 +174,7 @@ async function saveEdit({ context, project, original, options }: EditSession, ed
       out.message(
         hangingIndent([
           `Updated ${key} to version ${updatedConfig.version}.`,
-          ...describeChanges(appliedChanges, { key, isPlainData: holdsPlainData(updatedConfig) }),
+          ...describeChanges(appliedChanges, { key, isPlainData: isShownAsPlainData(updatedConfig) }),
         ]),
       );
       warnAboutExposedValues(context, key, appliedChanges);

@@ -22,7 +22,7 @@ import { restoreLastGood } from './restore-last-good';
 import { requireKey } from '../../api/config-path';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { listRevisions, type Revision } from '../shared/revisions';
-import { configUrlPath, findConfig, holdsPlainData, type StoredConfig } from '../shared/stored-config';
+import { configUrlPath, findConfig, isShownAsPlainData, type StoredConfig } from '../shared/stored-config';
 
 interface Options extends ChangeOptions {
   readonly withSchema?: true;
@@ -160,7 +160,7 @@ async function rollBackToVersion(
   if (!updatedConfig) return;
   const lines = describeChanges(changesBetween(current.content, updatedConfig.content), {
     key,
-    isPlainData: holdsPlainData(updatedConfig),
+    isPlainData: isShownAsPlainData(updatedConfig),
   }).map((line) => `  ${line}`);
   out.object(updatedConfig, [
     `Rolled back ${key} to version ${targetVersion}. It is now at version ${updatedConfig.version}.`,

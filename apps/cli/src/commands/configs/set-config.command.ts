@@ -53,7 +53,7 @@ import {
   describeDeletion,
   findBaseConfig,
   findConfig,
-  holdsPlainData,
+  isShownAsPlainData,
   requireConfig,
   type StoredConfig,
 } from '../shared/stored-config';
@@ -389,7 +389,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   // A removed or moved field may have held one of the passwords, so --secrets shows no values.
   const changeLines =
     options.secrets === undefined
-      ? describeChanges(appliedChanges, { key, isPlainData: holdsPlainData(updatedConfig) })
+      ? describeChanges(appliedChanges, { key, isPlainData: isShownAsPlainData(updatedConfig) })
       : appliedChanges.map(({ pointer, kind }) => `${pointer} ${kind}`);
   const lines = [...schemaLines, ...changeLines].map((line) => `  ${line}`);
   out.object(updatedConfig, [`Updated ${key} to version ${updatedConfig.version}.`, ...lines]);

@@ -9,7 +9,7 @@ import { type Context, defineCommand, withContext } from '../shared/command';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { yesOption } from '../shared/risky-changes';
 import { remindToPromote } from '../shared/sibling-environments';
-import { type StoredConfig, configUrlPath, holdsPlainData, requireConfig } from '../shared/stored-config';
+import { type StoredConfig, configUrlPath, isShownAsPlainData, requireConfig } from '../shared/stored-config';
 
 export const unsetCommand = (): Command =>
   withChangeOptions(
@@ -46,7 +46,7 @@ async function unsetValue(context: Context, target: string, options: ChangeOptio
   if (!updated) return;
   const lines = describeChanges(changesBetween(current.content, content), {
     key,
-    isPlainData: holdsPlainData(current),
+    isPlainData: isShownAsPlainData(current),
   });
   out.object(updated, hangingIndent([`Updated ${key} to version ${updated.version}.`, ...lines]));
   await remindToPromote(context, project, [key]);

@@ -1,4 +1,4 @@
-import { jsonText } from '@config-guardian/values';
+import { holdsPlainData, jsonText } from '@config-guardian/values';
 import type { ApiSchemas, Page } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
@@ -13,9 +13,9 @@ export type ConfigItem = ApiSchemas['ConfigItemDto'];
 /** A config on the server, with its content. */
 export type StoredConfig = ApiSchemas['ConfigDto'] & Pick<ConfigItem, 'permanentContent' | 'isTemporary'>;
 
-/** Whether the config has `$template` values that services receive unchanged. */
-export const holdsPlainData = (config: StoredConfig | undefined): boolean =>
-  config !== undefined && !config.hasTemplates && jsonText(config.content).includes('"$template":');
+/** Whether a difference must show the config's `$template` values as ordinary objects. */
+export const isShownAsPlainData = (config: StoredConfig | undefined): boolean =>
+  config !== undefined && holdsPlainData({ ...config, content: { text: jsonText(config.content) } });
 
 /** Only a config from an earlier point in time can have a deleted schema, which has no name. */
 export const schemaNameOf = ({ schemaName, schemaId }: StoredConfig): string => schemaName ?? schemaId;

@@ -1,3 +1,4 @@
+import { holdsPlainData } from '@config-guardian/values';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
@@ -6,7 +7,6 @@ import { changesBetween } from '../../json/json-changes';
 import type { JsonText } from '../../json/json-text';
 import { compact, parseJson } from '../../json/json-tree';
 import { QueryView, combineQueries } from '../../ui/query-view';
-import { holdsPlainData } from '../../ui/plain-data-context';
 import { ChangeList, schemaOf, toChanges } from '../../ui/change-list';
 import { TextLink, ConfigLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';

@@ -1,3 +1,4 @@
+import { holdsPlainData } from '@config-guardian/values';
 import { Skeleton, Tabs } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
@@ -12,7 +13,7 @@ import { schemaBundleQuery } from '../../editing/schema/schema-bundle';
 import { ConfigForm } from '../../editing/form/config-form';
 import '../../editing/form/form.css';
 import { pretty } from '../../json/json-tree';
-import { holdsPlainData, PlainDataContext } from '../../ui/plain-data-context';
+import { PlainDataContext } from '../../ui/plain-data-context';
 import { SecretsProvider } from '../../editing/secret-inputs/secrets-provider';
 import { Person } from '../../ui/people';
 import { ErrorAlert } from '../../ui/error-alert';

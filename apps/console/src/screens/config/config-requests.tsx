@@ -18,7 +18,7 @@ import { SharingNotice } from '../sharing/sharing-notice';
 
 const maxPending = 5;
 
-/** A config's owner or consumers, its pending restarts, its running temporary changes, and the pending change requests that would change it. */
+/** A config's owner or consumers, its pending restarts, its running temporary changes, and the open change requests that would change it. */
 export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }) {
   const { projectId, key, until, untilBy, updatedAt } = current;
   const { data: restarts = [] } = useQuery(pendingRestartsQuery({ projectId, key, changedAt: updatedAt }));

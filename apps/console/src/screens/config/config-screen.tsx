@@ -1,4 +1,4 @@
-import { removalLabels } from '@config-guardian/values';
+import { holdsPlainData, removalLabels } from '@config-guardian/values';
 import { Alert, Skeleton, Stack } from '@mantine/core';
 import { useQuery, useInfiniteQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
@@ -10,7 +10,7 @@ import type { EditSession } from '../../editing/document/edit-session';
 import type { DraftKey } from '../../editing/document/drafts';
 import { OrphanedDraft } from '../../editing/document/orphaned-draft';
 import { useEditSession } from '../../editing/document/use-edit-session';
-import { holdsPlainData, PlainDataContext } from '../../ui/plain-data-context';
+import { PlainDataContext } from '../../ui/plain-data-context';
 import { Icon } from '../../ui/icons';
 import { ErrorAlert } from '../../ui/error-alert';
 import { ConfigEditor } from './config-editor';

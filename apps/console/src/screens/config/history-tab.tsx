@@ -1,4 +1,4 @@
-import { removalLabels } from '@config-guardian/values';
+import { holdsPlainData, removalLabels } from '@config-guardian/values';
 import { Button, Checkbox, Group, Stack } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
@@ -10,7 +10,7 @@ import type { DraftKey } from '../../editing/document/drafts';
 import type { EditSession } from '../../editing/document/edit-session';
 import { DiffView } from '../../editing/document/diff-view';
 import { pretty } from '../../json/json-tree';
-import { holdsPlainData, PlainDataContext } from '../../ui/plain-data-context';
+import { PlainDataContext } from '../../ui/plain-data-context';
 import { QueryView } from '../../ui/query-view';
 import { ChangeList, isSchemaChanged, SchemaChange, schemaOf, toPreviewChanges } from '../../ui/change-list';
 import { InlineLink } from '../../ui/links';

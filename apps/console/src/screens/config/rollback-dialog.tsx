@@ -1,3 +1,4 @@
+import { holdsPlainData } from '@config-guardian/values';
 import { Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -12,7 +13,7 @@ import { type EditSession, toBaseVersion } from '../../editing/document/edit-ses
 import { changesBetween } from '../../json/json-changes';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
-import { holdsPlainData, PlainDataContext } from '../../ui/plain-data-context';
+import { PlainDataContext } from '../../ui/plain-data-context';
 import { ChangeList, isSchemaChanged, schemaOf } from '../../ui/change-list';
 import { NoteInput } from '../../ui/note-input';
 import { QueryView } from '../../ui/query-view';

@@ -1,4 +1,4 @@
-import { parseStored } from '@config-guardian/values';
+import { holdsPlainData, parseStored } from '@config-guardian/values';
 import { queryOptions, useQueries, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { activeChangeRequestsQuery, type ChangeRequestDetail } from '../../api/change-requests';
@@ -7,7 +7,6 @@ import { findConfig } from '../../api/find-config';
 import { isActive } from '../../api/rollouts';
 import { maxFieldsPerRow } from '../../api/values';
 import type { Annotations, FieldRequest, OtherEnvironment } from '../../editing/form/annotations';
-import { holdsPlainData } from '../../ui/plain-data-context';
 import type { Project, ProjectFamily } from '../../ui/project-family';
 import { environmentNameOf } from '../../ui/environment';
 

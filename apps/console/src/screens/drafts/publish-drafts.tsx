@@ -1,3 +1,4 @@
+import { holdsPlainData } from '@config-guardian/values';
 import { Checkbox, Group, Stack, Text, TextInput } from '@mantine/core';
 import { useQueries } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
@@ -19,7 +20,6 @@ import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { type EditableContent, OfferSecrets } from '../../editing/secret-inputs/offer-secrets';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import type { ProjectFamily } from '../../ui/project-family';
-import { holdsPlainData } from '../../ui/plain-data-context';
 import { ChangeList } from '../../ui/change-list';
 import { ConfirmButton } from '../../ui/confirm-button';
 import { EnvironmentBadge, environmentNameOf } from '../../ui/environment';

@@ -77,9 +77,9 @@ export async function prepareRequestItems(plan: ImportPlan): Promise<ChangeItem[
   const { projectId, batches } = plan;
   const { configs } = parseFile(plan.json);
   const contentOf = (key: string): string => jsonText(fieldsOf(configs[key])['content'] ?? null);
-  const holdsPlainData = (key: string): boolean =>
+  const wouldBecomeTemplate = (key: string): boolean =>
     !fieldsOf(configs[key])['hasTemplates'] && mentionsTemplate(contentOf(key));
-  const plainData = batches.flat().find(({ key, operation }) => operation === 'create' && holdsPlainData(key));
+  const plainData = batches.flat().find(({ key, operation }) => operation === 'create' && wouldBecomeTemplate(key));
   if (plainData)
     throw new Error(
       `${plainData.key} holds $template as plain data, which this change request would turn into a template. Import the file through the API with request=true.`,

@@ -1,3 +1,4 @@
+import { holdsPlainData } from '@config-guardian/values';
 import { lazy, useEffect, useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
 import { Dialog } from '../../ui/dialog';
@@ -11,7 +12,6 @@ import { PublishDrafts } from '../drafts/publish-drafts';
 import type { ValueColumn } from '../../api/values';
 import { changesBetween } from '../../json/json-changes';
 import { parseJson } from '../../json/json-tree';
-import { holdsPlainData } from '../../ui/plain-data-context';
 import { ChangeList } from '../../ui/change-list';
 import { environmentNameOf } from '../../ui/environment';
 import { QueryView } from '../../ui/query-view';

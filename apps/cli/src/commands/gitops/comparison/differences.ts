@@ -2,7 +2,7 @@
 import type { Change, JsonValue } from '@config-guardian/values';
 import { hangingIndent } from '../../../terminal/terminal-text';
 import { type ConfigSource, ownerOf } from '../../shared/linked-configs';
-import { holdsPlainData } from '../../shared/stored-config';
+import { isShownAsPlainData } from '../../shared/stored-config';
 import { changesBetween, describeChanges } from '../../shared/describe-changes';
 import type { Comparison } from './compare-directory';
 import { type Plan, deletedKeys } from '../plan/plan';
@@ -43,7 +43,7 @@ export function listDifferences(
     const remote = serverConfigs.get(key);
     const changes =
       state === 'newer' ? diffValues(local?.value, remote?.content) : diffValues(remote?.content, local?.value);
-    return { key, state, ...(holdsPlainData(remote) && { isPlainData: true }), changes };
+    return { key, state, ...(isShownAsPlainData(remote) && { isPlainData: true }), changes };
   };
   const localChanges = shown.steps.map((step) => {
     if (step.kind === 'delete') return toDifference(step.remote.key, 'deleted');
@@ -89,7 +89,7 @@ export function describeDrift({ plan, files, serverConfigs, commitRange }: Compa
   const describe = (key: string, heading: string, content: JsonValue): readonly string[] => {
     const changes = diffValues(files.get(key)?.value, content);
     return hangingIndent(
-      [heading, ...describeChanges(changes, { key, isPlainData: holdsPlainData(serverConfigs.get(key)) })],
+      [heading, ...describeChanges(changes, { key, isPlainData: isShownAsPlainData(serverConfigs.get(key)) })],
       4,
     );
   };

@@ -1,3 +1,4 @@
+import { holdsPlainData } from '@config-guardian/values';
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen } from '@testing-library/react';
 import { mockApi, renderPage } from '../../../../test/render-page';
@@ -6,7 +7,7 @@ import { Subject, useSubject } from '../../../api/subject';
 import { EditedDocument } from '../../document/edited-document';
 import { JsonText } from '../../../json/json-text';
 import type { JsonNode } from '../../../json/json-tree';
-import { holdsPlainData, PlainDataContext } from '../../../ui/plain-data-context';
+import { PlainDataContext } from '../../../ui/plain-data-context';
 import { type ProjectSecrets, SecretsContext } from '../../secret-inputs/secrets-context';
 import { ChangeList } from '../../../ui/change-list';
 import { ConfigForm } from '../config-form';
