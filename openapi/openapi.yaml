@@ -2458,7 +2458,7 @@ paths:
       tags:
         - Webhooks
     delete:
-      description: Pending deliveries are not sent. The webhook can be restored within 24 hours. Project administrators only.
+      description: Queued deliveries are not sent. The webhook can be restored within 24 hours. Project administrators only.
       operationId: deleteWebhook
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -2669,7 +2669,7 @@ paths:
         - Webhooks
   /v1/projects/{projectId}/webhooks/{webhookId}/deliveries:
     get:
-      description: Returns pending deliveries and the last 100 successful ones, newest first. The list may lag by up to ten seconds. Project administrators only.
+      description: Returns queued deliveries and the last 100 successful ones, newest first. The list may lag by up to ten seconds. Project administrators only.
       operationId: listWebhookDeliveries
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -2754,7 +2754,7 @@ paths:
         - Webhooks
   /v1/projects/{projectId}/webhooks/{webhookId}/deliveries/{deliveryId}/redeliver:
     post:
-      description: Sends a successful or pending delivery again immediately, with the same ID. Project administrators only.
+      description: Sends a successful or queued delivery again immediately, with the same ID. Project administrators only.
       operationId: redeliverWebhook
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -17237,7 +17237,7 @@ components:
           items:
             $ref: "#/components/schemas/LinkedConfigDto"
         warnings:
-          description: Likely mistakes in a change request that is pending or was just submitted, with risks first and at most 20 of each code. Omitted if there are none.
+          description: Likely mistakes in a change request that is open or was just submitted, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
           items:
             $ref: "#/components/schemas/WarningDto"
@@ -20774,7 +20774,7 @@ components:
           description: Whether there are more changes than fit in one changeset. Apply these, then repeat the request.
         returningMatches:
           maxItems: 100
-          description: The temporary changes and pending change requests that will write the text again. First page only.
+          description: The temporary changes and open change requests that will write the text again. First page only.
           type: array
           items:
             $ref: "#/components/schemas/ReturningMatchDto"
@@ -21034,7 +21034,7 @@ components:
           items:
             $ref: "#/components/schemas/ValueCellDto"
         fields:
-          description: Fields that match `q` come first, then those that differ, then those with a temporary value or a pending change. An array is one field.
+          description: Fields that match `q` come first, then those that differ, then those with a temporary value or an open change request. An array is one field.
           type: array
           items:
             $ref: "#/components/schemas/ValueFieldDto"
@@ -24425,7 +24425,7 @@ components:
           schema:
             $ref: "#/components/schemas/ProblemDto"
     webhook-disabled:
-      description: "`webhook-disabled`: Webhook disabled. `webhook-busy`: Too many pending deliveries."
+      description: "`webhook-disabled`: Webhook disabled. `webhook-busy`: Too many queued deliveries."
       content:
         application/problem+json:
           schema:

@@ -55,7 +55,7 @@ export function link(model: Model, source: Config, target: Config, by: Person): 
   if (target.source || target.shares.size > 0) refuse('no chains');
   if (target.owned.length > 0) refuse('holds a temporary change');
   const pendingItems = model.requests.flatMap(({ stage, items }) => (stage === 'pending' ? items : []));
-  if (pendingItems.some(({ config }) => config === target)) refuse('has a pending change request');
+  if (pendingItems.some(({ config }) => config === target)) refuse('has an open change request');
   requirePermanent(source);
   if (source.rollout || target.rollout) refuse('in a rollout');
   const { project } = target;

@@ -500,7 +500,7 @@ export class Model {
       ...contentsInUse,
       ...owned.map(({ originals }) => withCells(content, originals)),
     ]);
-    // A pending change request holds on to the secrets of its templates, but not to those that it refers to directly.
+    // An open change request holds on to the secrets of its templates, but not to those that it refers to directly.
     for (const { stage, items } of name === this.templatedSecret ? this.requests : [])
       for (const { config, after, patch } of stage === 'pending' ? items : [])
         if (config.project === project) contents.push(patch ?? after);

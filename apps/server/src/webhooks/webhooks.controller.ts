@@ -108,7 +108,7 @@ export class WebhooksController {
     operationId: 'deleteWebhook',
     summary: 'Delete a webhook',
     description:
-      'Pending deliveries are not sent. The webhook can be restored within 24 hours. Project administrators only.',
+      'Queued deliveries are not sent. The webhook can be restored within 24 hours. Project administrators only.',
   })
   @ApiDeletionPreview()
   @Writes(null, { status: 204, problems: [...webhookProblems, 'version-conflict'] })
@@ -182,7 +182,7 @@ export class WebhooksController {
     operationId: 'listWebhookDeliveries',
     summary: 'List webhook deliveries',
     description:
-      'Returns pending deliveries and the last 100 successful ones, newest first. The list may lag by up to ten ' +
+      'Returns queued deliveries and the last 100 successful ones, newest first. The list may lag by up to ten ' +
       'seconds. Project administrators only.',
   })
   @Reads(PageOf(WebhookDeliveryDto), { list: true, problems: ['forbidden', ...webhookProblems] })
@@ -217,7 +217,7 @@ export class WebhooksController {
     operationId: 'redeliverWebhook',
     summary: 'Redeliver an event',
     description:
-      'Sends a successful or pending delivery again immediately, with the same ID. Project administrators only.',
+      'Sends a successful or queued delivery again immediately, with the same ID. Project administrators only.',
   })
   @Writes(WebhookDeliveryDto, {
     problems: [...webhookProblems, 'delivery-not-found', 'webhook-disabled', 'webhook-busy'],

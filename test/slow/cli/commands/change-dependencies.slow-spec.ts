@@ -79,7 +79,7 @@ it('names a secret that a rollback cannot restore', async () => {
   expect((await requests.configOf(project, 'web')).body.content).toEqual(content);
 });
 
-it('lists the pending change requests of a deleted user, and reopens one', async () => {
+it('lists the open change requests of a deleted user, and reopens one', async () => {
   await requests.protect(project).expect(200);
   const author = await world.aMember(project, 'editor');
   const { id } = (await requests.open(author, [update(project, 'web', 2)]).expect(201)).body;

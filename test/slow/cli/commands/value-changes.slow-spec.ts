@@ -52,7 +52,7 @@ async function cgSoon(...args: readonly string[]): Promise<CommandOutput> {
   }
 }
 
-/** Returns the keys of all items of a project's pending change requests. */
+/** Returns the keys of all items of a project's open change requests. */
 async function requestedKeysIn({ id }: TestProject): Promise<readonly string[]> {
   const itemsAt = async (path: string) =>
     ((await world.asAdmin('get', path).expect(200)).body as { items: { id: string; key: string }[] }).items;

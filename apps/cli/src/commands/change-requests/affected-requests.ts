@@ -11,7 +11,7 @@ const maxNamedTargets = 3;
 /** A lookup that timed out on the server is not repeated, because a write is waiting for it. */
 const lookupRetryMs = 3_000;
 
-/** Prints one warning for each pending change request that a dry run or preview reports. */
+/** Prints one warning for each open change request that a dry run or preview reports. */
 export function warnAboutAffectedRequests(
   { out }: Pick<Context, 'out'>,
   items: readonly PreviewedItem[],

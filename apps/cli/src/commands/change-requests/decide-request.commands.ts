@@ -78,7 +78,7 @@ function requireNotExpired(request: ChangeRequestDetails): void {
     );
 }
 
-/** Warns about the other pending change requests that publishing this one would touch. */
+/** Warns about the other open change requests that publishing this one would touch. */
 async function warnAboutOtherRequests(context: Context, { id, items }: ChangeRequestDetails): Promise<void> {
   const writes = items.flatMap(({ projectId, key, operation, content, currentVersion }): readonly ChangesetItem[] => {
     const config = { projectId, key, expectedVersion: currentVersion };

@@ -5,7 +5,7 @@ import type { ChangeRequest, ChangeRequestDetails } from './change-request';
 
 const pendingStates: readonly ChangeRequest['state'][] = ['open', 'approved', 'rejected', 'failed'];
 
-/** Lists pending change requests, running temporary changes and unacknowledged emergency changes, newest first. */
+/** Lists open change requests, running temporary changes and unacknowledged emergency changes, newest first. */
 export async function listPending(api: Api, projectId?: string): Promise<readonly ChangeRequest[]> {
   const active = await api.list<ChangeRequest>('/v1/requests', { projectId, only: 'active' });
   return active.filter(({ state, isLive, isSeen }) => pendingStates.includes(state) || isLive || !isSeen);

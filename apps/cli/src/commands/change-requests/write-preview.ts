@@ -1,5 +1,5 @@
 // Asks the server what a write would do, before anything is changed. Only a dry run has all hints, and names the
-// pending change requests that the write touches.
+// open change requests that the write touches.
 import type { JsonValue } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';

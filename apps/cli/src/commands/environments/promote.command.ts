@@ -257,7 +257,7 @@ function printPromotion(
   out.object(promotion, lines);
 }
 
-/** Explains what the promotion leaves as it is. `pending` has the pending change requests of the target. */
+/** Explains what the promotion leaves as it is. `pending` has the open change requests of the target. */
 async function reportOmissions(
   context: Context,
   { name, keys, baseProject, source, sides, fields }: PromotionPlan,

@@ -25,7 +25,7 @@ export interface PlannedChange {
   readonly items: readonly Item[];
   /** The dry run of the items. It may be omitted if no change request is pending. */
   readonly previews: readonly Preview[];
-  /** The pending change request that an earlier run has opened for the same commit. */
+  /** The open change request that an earlier run has opened for the same commit. */
   readonly commitRequest?: ChangeRequestDetails | undefined;
   /** The change requests that a new one replaces, which also halts their rollouts. */
   readonly replacedIds?: readonly string[];

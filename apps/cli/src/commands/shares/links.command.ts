@@ -73,7 +73,7 @@ const removeCommand = (): Command =>
     .argument('<key>', 'Config key')
     .option('--keep', "Make the copy this project's own config, with its secrets but without its schema")
     .option('--yes', 'Confirm the deletion of a copy that is in use, or unlinking in all environments')
-    .option('--emergency <reason>', 'Unlink in a protected project. The change is flagged for review')
+    .option('--emergency <reason>', 'Unlink in a protected project. The reason is shown to reviewers')
     .action(
       withContext(async (context, key: string, options: RemoveOptions) => {
         const { out } = context;

@@ -95,7 +95,7 @@ function Row(props: DeliveryProps) {
 function DeliveryStatus({ item: { status, attempts, nextAttemptAt }, isOnHold }: DeliveryProps) {
   if (status === 'delivered') return 'delivered';
   if (attempts === 0 && isOnHold) return 'on hold';
-  if (attempts === 0) return nextAttemptAt ? 'pending' : 'waiting for the webhook to be enabled';
+  if (attempts === 0) return nextAttemptAt ? 'queued' : 'waiting for the webhook to be enabled';
   return (
     <>
       failed {attempts === 1 ? 'once' : `${attempts} times`}

@@ -94,7 +94,7 @@ export class ProposedReplacementDto extends ProposedChangesDto {
   @ApiPropertyOptional({
     type: [ReturningMatchDto],
     maxItems: 100,
-    description: 'The temporary changes and pending change requests that will write the text again. First page only.',
+    description: 'The temporary changes and open change requests that will write the text again. First page only.',
   })
   readonly returningMatches?: readonly ReturningMatchDto[];
 

@@ -29,7 +29,7 @@ export const conflictProblems = {
     title: 'Config cannot be shared or linked',
     explanation:
       'Linking must not change what services read, so an existing config must have the same value as the shared ' +
-      'one, and have no temporary change or pending change request. A config that a temporary change created cannot ' +
+      'one, and have no temporary change or open change request. A config that a temporary change created cannot ' +
       'be shared.',
   },
   'would-weaken': {
@@ -329,9 +329,9 @@ export const conflictProblems = {
   },
   'webhook-busy': {
     status: 409,
-    title: 'Too many pending deliveries',
+    title: 'Too many queued deliveries',
     explanation:
-      "The webhook's queue is full because the receiver keeps failing. Redeliver one of the pending deliveries " +
+      "The webhook's queue is full because the receiver keeps failing. Redeliver one of the queued deliveries " +
       'to test the receiver.',
   },
   'mirror-off': {

@@ -52,7 +52,7 @@ const currentWording: Wording = {
     'This was not an emergency change, so there is nothing to acknowledge.',
   'Somebody else has to look at an emergency.': 'Another editor must acknowledge your emergency change.',
   'A request changes at least one config.': 'A change request must change at least one config.',
-  'At most % requests wait in a project.': 'A project can have at most % pending change requests.',
+  'At most % requests wait in a project.': 'A project can have at most % open change requests.',
   'Its values do not end now.': 'The change request has no temporary change that is due to expire.',
   'It was rejected meanwhile.': 'The change request has since been rejected.',
   'This needs its author, or the role admin in all of its projects.':

@@ -93,7 +93,7 @@ export class SharesService {
     );
     const request = pending.find(({ contentIndex }) => items.some(({ index }) => Number(index) === contentIndex));
     if (request)
-      reject('link-conflict', `${key} has the pending change request ${request.id}. Publish or withdraw that first.`);
+      reject('link-conflict', `${key} has the open change request ${request.id}. Publish or withdraw that first.`);
   }
 
   /** Compares the bytes that services get from the source and from the consumer's own config. */

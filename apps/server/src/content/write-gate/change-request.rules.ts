@@ -28,7 +28,7 @@ import type { ClosedState } from '../pending-changes/closed-request.entity';
 import type { RequestEventType } from '../pending-changes/request-event.entity';
 import { writeRulesOf } from './write-policy.rules';
 
-/** The limit on pending change requests per project, so that a runaway script cannot exhaust memory. */
+/** The limit on open change requests per project, so that a runaway script cannot exhaust memory. */
 export const maxChangeRequests = 500;
 
 /** Stored in `apply`, so the text never changes. It does not name the project, which some readers may not see. */

@@ -235,8 +235,8 @@ export class ValueRowDto {
   @ApiProperty({
     type: [ValueFieldDto],
     description:
-      'Fields that match `q` come first, then those that differ, then those with a temporary value or a pending ' +
-      'change. An array is one field.',
+      'Fields that match `q` come first, then those that differ, then those with a temporary value or an open ' +
+      'change request. An array is one field.',
   })
   readonly fields: readonly ValueFieldDto[];
 

@@ -63,7 +63,7 @@ export async function findUnpublishedRequest(
   return undefined;
 }
 
-/** Returns the pending change request of the checked-out commit, if it fits. Replacing it would discard its approvals. */
+/** Returns the open change request of the checked-out commit, if it fits. Replacing it would discard its approvals. */
 export function findCommitRequest(
   commitRange: CommitRange | undefined,
   options: ChangeOptions,

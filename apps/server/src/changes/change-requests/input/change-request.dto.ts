@@ -486,6 +486,6 @@ export class RequestWithChangesDto extends RequestDto {
   @LinkedConfigsProperty()
   readonly linkedConfigs?: readonly LinkedConfigDto[];
 
-  @WarningsProperty('Likely mistakes in a change request that is pending or was just submitted')
+  @WarningsProperty('Likely mistakes in a change request that is open or was just submitted')
   readonly warnings?: readonly Warning[];
 }

@@ -18,7 +18,7 @@ import { RequestItemEntity } from '../../../content/pending-changes/request-item
 const itemsSql = `SELECT place FROM request_items
   WHERE index = $1 AND content IS NOT NULL AND ($2 OR has_templates OR strpos(content, '"$secret"') > 0) ORDER BY place`;
 
-/** Detects pending change requests that a later change of a schema or secret has made invalid. */
+/** Detects open change requests that a later change of a schema or secret has made invalid. */
 @Injectable()
 export class InvalidItems {
   /** Lists are polled, so a valid change request is checked again only after a schema or secret has changed. */
