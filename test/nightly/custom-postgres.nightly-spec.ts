@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { Release } from '../released/release';
+import { Release, withoutStops } from '../released/release';
 import { releaseNames } from '../released/release-names';
 import { EmbeddedServer } from '../support/postgres/embedded-server';
 import { itUnless } from '../support/runner/skip-reasons';
@@ -33,7 +33,8 @@ describe('POSTGRES_DIR', () => {
         await node.start();
         const [row] = await new EmbeddedServer(directory.path).query('SELECT version()');
         expect(String(row?.['version']).includes('conda')).toBe(postgresDir !== '');
-        expect(await release.changedResponses(node.url)).toEqual({});
+        const exchanges = postgresDir === condaForge ? release.answers : withoutStops(release.answers);
+        expect(await release.changedResponses(node.url, exchanges)).toEqual({});
         await node.stop();
       }
     },

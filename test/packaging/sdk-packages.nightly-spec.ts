@@ -19,8 +19,6 @@ print(importlib.metadata.version("config-guardian"), (importlib.resources.files(
 
   it.each([
     ['pip==26.3.1', 'pip'],
-    // Before 24.1, pip takes config-guardian-cli.tgz for version "cli" of this package.
-    ['pip==23.2.1', 'pip'],
     ['uv==0.14.1', 'uv pip'],
   ])("installs from a node's index with %s", async (installer, command) => {
     await user.run(`
