@@ -114,7 +114,9 @@ export class Recoveries {
       transaction.query<KindRow[]>(kindSql, [index, projectId, restoreCommand, key]),
     );
     const replacedIndex = Number(row?.replacedIndex ?? 0);
-    if (row?.isRestore) return { kind: 'known-good', replacedIndex };
+    // A restore keeps the current secrets, and a rotation may be the cause. It is then only a possible fix, as an undo is.
+    const usesSecrets = Boolean(this.consensus.state.of(configs).get(projectId, key)?.secrets);
+    if (row?.isRestore) return { kind: usesSecrets ? 'undo' : 'known-good', replacedIndex };
     return { kind: row?.isUndo ? 'undo' : 'edit', replacedIndex };
   }
 }
