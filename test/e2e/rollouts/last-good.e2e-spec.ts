@@ -172,9 +172,24 @@ it('names a rotated secret, and advises its undo only if that restores the last 
   const rotated = await cgIn(shop, 'secret', 'set', 'db');
   const restored = await cgIn(shop, 'restore', '--last-good', '--yes');
   for (const { err } of [rotated, restored]) {
-    expect(err).toMatch(/last good value .*is older than/);
+    expect(err).toMatch(/previous value .*is not known to be good, so do not undo/);
     expect(err).not.toContain('cg secret undo');
   }
+  expect((await cgIn(shop, 'secret', 'undo', 'db')).err).toContain('Warning: That value is not known to be good');
+});
+
+it('counts only as an undo for restart turns if it keeps a rotated secret', async () => {
+  const { world, shop } = suite;
+  await rotate('right-password');
+  await write({ prices: { $secret: 'db' } });
+  const edit = await write({ prices: [{ $secret: 'db' }] });
+  await recordWorseApp(world, shop, [edit, { index: await rotate('wrong-password'), keys: ['prices'] }]);
+
+  const { index } = (await submit((await propose()).items).expect(201)).body;
+
+  expect(await world.app.get(Recoveries).findKinds(shop.id, [{ key: 'prices', index }])).toMatchObject([
+    { kind: 'undo' },
+  ]);
 });
 
 it('reports that the last good value of a secret was not kept', async () => {

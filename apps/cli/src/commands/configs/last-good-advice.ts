@@ -29,7 +29,7 @@ export function adviseOnSecret({ name, lastGoodValue }: ApiSchemas['ChangedSecre
     case 'previous':
       return `The secret ${name} was rotated. To return to its last good value, run: cg secret undo ${target}`;
     case 'older':
-      return `The last good value of the secret ${name} is older than its previous one, so do not undo the rotation. ${setAdvice}`;
+      return `The previous value of the secret ${name} is not known to be good, so do not undo the rotation. ${setAdvice}`;
     case 'not-kept':
       return `The secret ${name} has changed, and its last good value was not kept. ${setAdvice}`;
   }

@@ -1,6 +1,12 @@
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Rollout } from '../rollouts/rollout';
-import { describeArrival, describeFailures, listBlockers, requireNoFailure } from './wait-for-version.command';
+import {
+  describeArrival,
+  describeFailingApps,
+  describeFailures,
+  listBlockers,
+  requireNoFailure,
+} from './wait-for-version.command';
 import { describeRestarts, type Instances } from './pending-restarts';
 import { isStopped, selectRestarts, trackProgress } from './restart-turns';
 import { hasWorkedFor } from './wait-for-health';
@@ -17,6 +23,11 @@ const createInstance = (instance: string, overrides: object = {}): Instances['it
 });
 const blockers = (items: Instances['items'], overrides: Partial<Instances> = {}): readonly string[] =>
   listBlockers({ items, index: 10, unreachableNodes: [], startingNodes: [], failingApps: [], ...overrides }, 10);
+
+it('names a failing app only if it uses the config', () => {
+  const warnings = describeFailingApps({ items: [createInstance('a')], failingApps: ['mailer', 'shop'] });
+  expect(warnings).toEqual(['Warning: Failing now: shop. See cg activity.']);
+});
 
 describe('listBlockers', () => {
   it('is empty only if every instance has reported the version', () => {

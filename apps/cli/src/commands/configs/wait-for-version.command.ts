@@ -123,6 +123,7 @@ async function waitForVersion(context: Context, key: string, options: Options): 
       ...describeRestarts(instances, key),
       ...describeFailures(instances, key),
       ...describeUnready(instances),
+      ...describeFailingApps(instances),
       ...describeUncounted(instances),
     ]),
   );
@@ -293,6 +294,15 @@ function describeFallbackProblems(items: Instances['items']): readonly string[] 
       "so a start during an outage may fail. See the instance's log."
     );
   });
+}
+
+/** This is only a warning, because an app needs a while to recover after a fix. */
+export function describeFailingApps({
+  items,
+  failingApps,
+}: Pick<Instances, 'items' | 'failingApps'>): readonly string[] {
+  const apps = failingApps.filter((app) => items.some((item) => item.app === app));
+  return apps.length === 0 ? [] : [`Warning: Failing now: ${escapeControls(listNames(apps))}. See cg activity.`];
 }
 
 function describeUncounted({ items, uncountedApps = [] }: Instances): readonly string[] {

@@ -170,12 +170,15 @@ async function setSecret(context: Context, name: string, options: SetOptions): P
 }
 
 /** A rotation may be the fix of a wrong one, whose value an undo would restore. */
-async function adviseOnUndo(context: Context, project: Project, name: string): Promise<string> {
+async function isPreviousValueUntested(context: Context, project: Project, name: string): Promise<boolean> {
   const { secretDetails = [] } = await previewLastGood(context, project);
-  return secretDetails.some((secret) => secret.name === name && secret.lastGoodValue === 'older')
-    ? 'Do not undo this rotation: the last good value is older than the previous one.'
-    : `To undo it within seven days, run: cg secret undo ${name}${context.targetFlags}`;
+  return secretDetails.some((secret) => secret.name === name && secret.lastGoodValue === 'older');
 }
+
+const adviseOnUndo = async (context: Context, project: Project, name: string): Promise<string> =>
+  (await isPreviousValueUntested(context, project, name))
+    ? 'The previous value is not known to be good, so do not undo this rotation.'
+    : `To undo it within seven days, run: cg secret undo ${name}${context.targetFlags}`;
 
 const undoCommand = (): Command =>
   defineCommand('undo', 'Restore the value that the last rotation kept, and discard the current one', [
@@ -189,6 +192,7 @@ const undoCommand = (): Command =>
         const { api, out } = context;
         const project = await context.currentProject();
         const path = `${secretsPath(project)}/${encodeURIComponent(name)}/undo`;
+        const isUntested = await isPreviousValueUntested(context, project, name);
         const secret = await api
           .change<Secret>('POST', path, { expectedVersion, emergency })
           .catch((error: unknown) => {
@@ -200,6 +204,10 @@ const undoCommand = (): Command =>
             );
           });
         out.object(secret, `Restored the previous value of ${name} in ${project.name} (version ${secret.version}).`);
+        if (isUntested)
+          out.message(
+            `Warning: That value is not known to be good. If the app still fails, run: cg secret set ${name}${context.targetFlags}`,
+          );
         await reportSecretUsage(context, project, secret);
       }),
     );

@@ -220,7 +220,7 @@ function showRotation(lastGoodValue: string) {
 
 it('offers no undo of a rotation whose previous value is not the last good one', async () => {
   showRotation('older');
-  await screen.findByText(/the last good value is older than the previous one/);
+  await screen.findByText(/the previous value is not known to be good/);
   expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();
 });
 

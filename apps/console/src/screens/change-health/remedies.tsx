@@ -93,7 +93,7 @@ function RotationRemedy({ incidentId, change, projectId }: RotationProps) {
 }
 
 function explainMissingUndo({ undoableSecret }: Activity, isLastGoodOlder: boolean): string {
-  if (isLastGoodOlder) return 'should not be undone: the last good value is older than the previous one.';
+  if (isLastGoodOlder) return 'should not be undone: the previous value is not known to be good.';
   return undoableSecret
     ? 'replaced a value that is not known to be good.'
     : 'is already undone, or its previous value is not kept.';

@@ -132,7 +132,7 @@ export function findReplacement(watch: Watch): Doubt | undefined {
   const wasReplacedUntried = ({ replacedUntried: replaced }: WatchedKey): boolean =>
     replaced !== undefined && index < replaced.belowIndex && replaced.from <= until;
   if (watchedKeys.some(wasReplacedDuringSigns))
-    return { reason: 'replaced', message: 'A later change replaced this one while an app showed signs of a failure.' };
+    return { reason: 'replaced', message: 'Its config was changed again while an app showed signs of a failure.' };
   if (watchedKeys.some(wasReplacedUntried))
     return { reason: 'replaced', message: 'A later change replaced this one, and an app reads it only at startup.' };
   return undefined;

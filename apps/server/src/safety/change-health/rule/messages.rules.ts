@@ -49,7 +49,7 @@ export function describeFailure(app: string, failure: Failure, changeIndex: numb
   // The sentence blames the restart instead of the change, because new code may have arrived with it. It therefore need
   // not name `restartedGroup`, which is no real label but stands for the instances that have restarted.
   const scope = describeScope(app, group === restartedGroup ? wholeApp : group);
-  return `${scope} is worse after the restart that first used this change: ${describeEvidence(failure, 'since then')}.`;
+  return `${scope} got worse after the restart that first used this change: ${describeEvidence(failure, 'afterwards')}.`;
 }
 
 /** Returns a sentence to append if the crashes may have been ordinary shutdowns by SIGTERM. */

@@ -121,7 +121,7 @@ describe('a restart', () => {
     project.restart(a, { shares: { refusals: 1 } });
     project.run(240);
     expect(openSuspectsOf(project.window)).toEqual([index]);
-    expect(project.healthOf(index)?.message).toMatch(/^web is worse after the restart that first used this change/);
+    expect(project.healthOf(index)?.message).toMatch(/^web got worse after the restart that first used this change/);
     project.run(600);
     expect(project.transitions).toHaveLength(1);
   });
