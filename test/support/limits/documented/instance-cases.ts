@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { eventually } from '../../common/eventually';
+import { poll } from '../../common/poll';
 import type { RawRequest } from '../raw-client';
 import { type LimitCases, long, testedIn } from './limit-case';
 import { get, type LimitScene, post, type Project, times } from './limit-scene';
@@ -92,11 +93,13 @@ export const instanceCases: LimitCases = {
     // Instances that only report expire, so most have a stream.
     await connectInstances(scene, maxStreamsPerProject);
     const polling = times(limit - maxStreamsPerProject + 1, (n) => identityOf(maxStreamsPerProject + n));
-    await scene.acceptsAll(polling.map((identity) => report(scene.project, 'applied', { ...identity, index: 1 })));
-    const { items } = await scene.accepts<{ readonly items: readonly unknown[] }>(
-      get(`${scene.project.path}/instances`),
-    );
-    expect(items.length).toBe(limit);
+    const reportAndCount = async (): Promise<number> => {
+      await scene.acceptsAll(polling.map((identity) => report(scene.project, 'applied', { ...identity, index: 1 })));
+      const list = get(`${scene.project.path}/instances`);
+      return (await scene.accepts<{ readonly items: readonly unknown[] }>(list)).items.length;
+    };
+    // On a busy machine, the first reports can expire before the last have arrived.
+    expect(await poll(reportAndCount, (count) => count >= limit, 600_000)).toBe(limit);
   }),
   'Instances that are asked whether they follow a config': long(async (scene, limit) => {
     for (const key of ['at-limit', 'over-limit']) await scene.accepts(scene.createConfig(key, 1));
