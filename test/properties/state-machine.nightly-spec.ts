@@ -21,6 +21,14 @@ const acceptableCommands = (): readonly string[] => everyCommand().filter((name)
 
 const emptyContext = () => new GeneratorContext(new Pick(1), new StateMachine(createRegistry()).state, 0, new Map(), 0);
 
+const stagedRotation = [
+  'secret.put@1',
+  'config.create@1',
+  'protection.lift@1',
+  'request.open-rotation@1',
+  'rollout.start@2',
+];
+
 /** The commands that create the state in which a rarely accepted command can succeed. */
 const prerequisites: Readonly<Record<string, readonly string[]>> = {
   'api-key.revoke@1': ['api-key.create@1'],
@@ -32,13 +40,8 @@ const prerequisites: Readonly<Record<string, readonly string[]>> = {
   'secret.undo@2': ['secret.put@1', 'secret.put@2'],
   'secret.undo@3': ['secret.put@1', 'secret.put@2'],
   'secret.put@4': ['secret.put@1', 'request.open-rotation@1'],
-  'secret.put@5': [
-    'secret.put@1',
-    'config.create@1',
-    'protection.lift@1',
-    'request.open-rotation@1',
-    'rollout.start@2',
-  ],
+  'secret.put@5': stagedRotation,
+  'secret.repeat@3': stagedRotation,
   'link.create@1': ['project.create@1', 'share.create@1'],
   'link.delete@1': ['project.create@1', 'share.create@1', 'link.create@1'],
   'link.keep@1': ['project.create@1', 'share.create@1', 'link.create@1'],
