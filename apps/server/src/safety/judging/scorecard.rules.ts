@@ -164,9 +164,9 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
   return { ...next, episode: stepEpisode(episode, next, { holderRating, controlRating }, step) };
 }
 
-/** The small debt of everyday errors must not make a failure right after a restart or a new stage look late. */
-function continueEpisode({ episode, holders }: Scorecard, onset: Episode['onset']): Episode {
-  const isOlderNoise = episode?.onset === 'later' && onset === 'early' && holders.debt < suspiciousDebt;
+/** The debt of everyday errors and of cold starts must not make a failure right after a restart or a new stage look late. */
+function continueEpisode({ episode }: Scorecard, onset: Episode['onset']): Episode {
+  const isOlderNoise = episode?.onset === 'later' && onset === 'early' && episode.failingSince === undefined;
   return episode && !isOlderNoise ? episode : newEpisode(onset);
 }
 

@@ -11,6 +11,7 @@ import {
   type LastGood,
   minProofMs,
   type NotedChange,
+  type Period,
   type UntestedChange,
   type WatchedApp,
   type WorkPeriod,
@@ -18,6 +19,9 @@ import {
 
 /** The time within which a change that fails everything is called worse. */
 const verdictMs = 35_000;
+
+const hasWorkedIn = (period: Period, change: UntestedChange, work: readonly WorkPeriod[]): boolean =>
+  sumCountedWork(work, change, period).healthyMs >= minProofMs;
 
 /** Returns the untested changes that had not been seen to work when the newest rollout began, or came after that. */
 function selectUnprovenAtRollout(
@@ -27,7 +31,7 @@ function selectUnprovenAtRollout(
 ): readonly UntestedChange[] {
   return untested
     .filter(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > rolloutStartedAt - verdictMs)
-    .filter((change) => sumCountedWork(work, change, { from: change.at, to: rolloutStartedAt }).healthyMs < minProofMs);
+    .filter((change) => !hasWorkedIn({ from: change.at, to: rolloutStartedAt }, change, work));
 }
 
 /** Returns an app's processes with their values, and what their starts mean for its untested changes. */
@@ -46,13 +50,17 @@ export function followApp(
   const starters = processes.map((process) => withoutCandidate(process, evidence.rolloutStartedAt));
   const followed = followRestarts(untested, { app, processes: starters, failedRestarts, now: evidence.now });
   const isFailing = watched?.failures.some(isOngoing) ?? false;
-  const unproven = selectUnprovenAtRollout(followed.untested, watched?.work ?? [], evidence.rolloutStartedAt);
+  const work = watched?.work ?? [];
+  const unproven = selectUnprovenAtRollout(followed.untested, work, evidence.rolloutStartedAt);
   const judged = processes.map((process) => {
     const values = valuesOf(process, process.lastSeenAt);
+    // If a change has worked since a holder ended, its candidate was the cause.
+    const mayBeCause = (change: UntestedChange): boolean =>
+      change.at <= values.at + clockToleranceMs &&
+      mayHaveChange(values, change) &&
+      !hasWorkedIn({ from: process.lastSeenAt, to: Infinity }, change, work);
     // Holders also show whether a failure has ended.
-    const isJudged =
-      isFailing ||
-      unproven.some((change) => change.at <= values.at + clockToleranceMs && mayHaveChange(values, change));
+    const isJudged = isFailing || unproven.some(mayBeCause);
     return isJudged ? withoutCandidate(process, evidence.rolloutStartedAt) : process;
   });
   const awaitedInstances = evidence.awaitedInstances?.filter((awaited) => awaited.app === app) ?? [];

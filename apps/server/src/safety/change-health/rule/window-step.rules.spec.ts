@@ -343,6 +343,19 @@ describe('rollouts', () => {
     expect(project.transitions).toEqual([]);
   });
 
+  it('stops suspecting a change that a holder crashed with, once it has worked without the candidate', () => {
+    project.end(project.processes[1]!, { hasLeft: true });
+    Object.assign(project, { hasCandidate: true, rolloutStartedAt: project.now });
+    project.publishWithErrors(0, 5);
+    project.endAll({ hasLeft: false });
+    project.hasCandidate = false;
+    project.start('a');
+    project.run(8);
+    expect(project.ledger?.window.apps[0]?.suspectedSince).toBeDefined();
+    project.run(30);
+    expect(project.ledger?.window.apps[0]?.suspectedSince).toBeUndefined();
+  });
+
   it('blames a change that is published while all instances hold a candidate', () => {
     project.hasCandidate = true;
     project.rolloutStartedAt = project.now;

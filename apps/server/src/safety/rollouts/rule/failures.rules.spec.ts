@@ -396,6 +396,11 @@ describe('holders that wait for a restart', () => {
     expect(play([restartedLater, pod])).toMatchObject({ kind: 'halt', at: 320 });
   });
 
+  it('do not make its failure look late with a cold start just before', () => {
+    const restartedLater: Pod = { shareAt: (at) => (at > 300 ? 1 : null) };
+    expect(play([restartedLater, { ...pending, ...failing(285, 300) }])).toMatchObject({ kind: 'halt', at: 305 });
+  });
+
   it('do not make its failure look late, or isolated', () => {
     const restartedLater: Pod = { shareAt: (at) => (at > 300 ? 1 : null) };
     expect(play([restartedLater, pending, control()])).toMatchObject({ kind: 'halt', at: 320 });
