@@ -39,8 +39,8 @@ function checkOutage(day: Timeline, edit: EditName, { from, to: lastFailureAt }:
   if (!isInTime && failsWithoutEdit(day, edit, { from, to: deadline }))
     return { check, at: from, exemption: othersFailed };
   const restartedAt = day.runs.find((run) => hasLoaded(run, edit) && from <= run.to && run.to < deadline)?.to;
-  if (rollout && !isInTime && restartedAt !== undefined && announcedAt <= day.deadline(restartedAt, alarmMs))
-    return { check, at: from, exemption: 'a failing holder was stopped before the halt' };
+  if (!isInTime && restartedAt !== undefined && announcedAt <= day.deadline(restartedAt, alarmMs))
+    return { check, at: from, exemption: 'a failing instance was stopped before the verdict' };
   if (rollout && !isInTime && followsUnwatchedOutage(day, rollout, from))
     return { check, at: from, exemption: 'nothing showed that an earlier outage had ended' };
   const isMeasured = announcedAt <= to && deadline === from + alarmMs;

@@ -4,7 +4,16 @@ import type { Edits } from '../world';
 import type { Finding } from './finding';
 import { findInstanceOutages, hasAlarm, recoveryMs } from './outages';
 import { countAwaitedRemoved, followsStopWhileStarting, removedInTurn, stoppedWhileStarting } from './restart-times';
-import { editsAt, findEndOfStart, hasLoaded, maxPauseMs, type Rollout, type Timeline, within } from './timeline';
+import {
+  editsAt,
+  findEndOfStart,
+  hasLoaded,
+  maxPauseMs,
+  type Rollout,
+  type Run,
+  type Timeline,
+  within,
+} from './timeline';
 
 /** A failure or a crash is this old before the product can know of it. */
 const reportingMs = 10_000;
@@ -90,6 +99,8 @@ function checkFormerHolders(day: Timeline, { publish, statements, to: haltedAt }
   return { check: '6 no recovery while it fails', at, violation: unwell.length > 0 ? violation : undefined };
 }
 
+const findEndOfRestart = ({ next }: Run): number => (next ? findEndOfStart(next) : -Infinity);
+
 function checkAlarmsEnd(day: Timeline): readonly Finding[] {
   return day.goodPeriods.flatMap((period): Finding | [] => {
     // While a bad value is published, the next start fails again, so the failure has not ended.
@@ -113,7 +124,7 @@ function checkAlarmsEnd(day: Timeline): readonly Finding[] {
     if (isLate && awaitsRemoved) return { check: '6 an app is called recovered', at: from, exemption: removedInTurn };
     if (isLate && followsStopWhileStarting(day, deadline))
       return { check: '6 an app is called recovered', at: from, exemption: stoppedWhileStarting };
-    if (isLate && day.runs.some(({ to }) => from <= to && to < deadline))
+    if (isLate && day.runs.some((run) => run.to < deadline && from <= Math.max(run.to, findEndOfRestart(run))))
       return { check: '6 an app is called recovered', at: from, exemption: 'an instance restarted or left meanwhile' };
     const violation = isLate ? `the alarm stayed for ${duration} of good work` : undefined;
     return { check: '6 an app is called recovered', at: from, violation };

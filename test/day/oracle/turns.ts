@@ -18,6 +18,7 @@ import { areEqual, type Change, containsChange, editsAt, hasLoaded, type Run, ty
 
 /** A holder of untested values counts as gone after this long. */
 const maxAbsenceMs = 180_000;
+const sickInstance = 'a sick instance can stall the restarts';
 const keptDown = 'a back-off keeps a holder down';
 
 export function checkTurns(day: Timeline): readonly Finding[] {
@@ -53,6 +54,7 @@ function findExemption(day: Timeline, { instance, run, from }: Turn, edit: EditN
   if (lastRequest?.failure === 'sick' || lastRequest?.failure === 'incident') return 'the app was already failing';
   const others = day.runs.filter((other) => other.instance !== instance && other.from < from && hasLoaded(other, edit));
   if (others.every((other) => !day.isWanted(other.instance, from))) return 'the failing instance was removed';
+  if (day.probeFaults.some((fault) => fault.from < from && from - drainMs < fault.to)) return sickInstance;
   if (listBackOffs(day).some((wait) => wait.from < from - drainMs && from - drainMs < wait.to)) return keptDown;
   const isAttempt = day.rollouts.some(
     ({ publish }) => publish.key === day.keyOf(edit) && isCandidateOf(day, run.next!, publish.edit),
@@ -76,8 +78,7 @@ function checkCompletion(day: Timeline, change: Change, turns: readonly Turn[]):
   const isInterrupted = day.stepsOf(['publish', 'undo', 'restore', 'stop-app'], at + 1, until).length > 0;
   const hasRollout = day.rollouts.some(({ from, to }) => from < until && to > at);
   if (until > day.endsAt || isInterrupted || hasRollout) return undefined;
-  if (day.probeFaults.some(({ from, to }) => from < until && to > at))
-    return { check, at, exemption: 'a sick instance can stall the restarts' };
+  if (day.probeFaults.some(({ from, to }) => from < until && to > at)) return { check, at, exemption: sickInstance };
   const hasOtherFailure = within(day.failures, at - recoveryMs, until).some(
     ({ failure }) => failure === 'incident' || failure === 'sick',
   );
