@@ -11,6 +11,8 @@ const configRules = 'apps/server/src/content/configs/config.rules.ts';
 interface ModelMutant extends Mutant {
   /** The search starts at this seed, which has detected the mutant before. */
   readonly seed: number;
+  /** Only the multiples of this number have the feature that the mutant breaks. See scenario.ts. */
+  readonly stride?: number;
 }
 
 /** Mutants of the undo planner, the write policy, the scheduler, rollouts, retention and links. The model test must detect each one. */
@@ -62,7 +64,7 @@ export const mutants: readonly ModelMutant[] = [
     file: gate,
     find: 'return advanceUndoVersion(state, change, context);',
     replace: 'return;',
-    seed: 11,
+    seed: 96,
   },
   {
     name: 'returns an extended temporary change to the temporary value',
@@ -91,6 +93,7 @@ export const mutants: readonly ModelMutant[] = [
     find: 'haltRollout(state, rollout.requestId, ',
     replace: "haltRollout(state, '', ",
     seed: 3,
+    stride: 3,
   },
   {
     name: 'keeps the old secret in the candidates of a rollout',
@@ -98,6 +101,7 @@ export const mutants: readonly ModelMutant[] = [
     find: '{ ...candidate, secrets: secretVersions, ',
     replace: '{ ...candidate, ',
     seed: 6,
+    stride: 3,
   },
   {
     name: 'prunes the version that a promotion takes after a secret rotation',
@@ -105,6 +109,7 @@ export const mutants: readonly ModelMutant[] = [
     find: 'if (current.sameSince)',
     replace: 'if (current.sameSince === -1)',
     seed: 56,
+    stride: 7,
   },
   {
     name: 'prunes the base of an environment',
@@ -112,6 +117,7 @@ export const mutants: readonly ModelMutant[] = [
     find: 'if (base) found.push(',
     replace: 'if (base) Array.of(',
     seed: 63,
+    stride: 7,
   },
   {
     name: "resolves a copy with the consumer's secrets",
@@ -119,6 +125,7 @@ export const mutants: readonly ModelMutant[] = [
     find: '=> sourceProjectId ?? projectId;',
     replace: '=> projectId ?? sourceProjectId;',
     seed: 228,
+    stride: 19,
   },
   {
     name: 'writes only the first copy of a source',
@@ -126,6 +133,7 @@ export const mutants: readonly ModelMutant[] = [
     find: 'const copies = allCopiesOf(state, source);',
     replace: 'const copies = allCopiesOf(state, source).slice(0, 1);',
     seed: 95,
+    stride: 19,
   },
   {
     name: 'promotes a copy as an ordinary config',
@@ -133,6 +141,7 @@ export const mutants: readonly ModelMutant[] = [
     find: '...copiesIn(state, fromId),',
     replace: '',
     seed: 190,
+    stride: 19,
   },
   {
     name: 'lifts the protection of a source whose copy is protected',
@@ -140,6 +149,7 @@ export const mutants: readonly ModelMutant[] = [
     find: 'requireProtectedLinks(state, projectId);',
     replace: 'void requireProtectedLinks;',
     seed: 152,
+    stride: 19,
   },
   {
     name: 'erases a version, but not its copy',
@@ -147,6 +157,7 @@ export const mutants: readonly ModelMutant[] = [
     find: 'payload.copiedVersions ?? []',
     replace: '(payload.copiedVersions ?? []).slice(1)',
     seed: 1_064,
+    stride: 133,
   },
   {
     name: 'keeps a copy whose secret has another value in the consumer',
@@ -154,5 +165,6 @@ export const mutants: readonly ModelMutant[] = [
     find: 'version: own.version, isSameValue }',
     replace: 'version: own.version, isSameValue: isSameValue || true }',
     seed: 23,
+    stride: 23,
   },
 ];

@@ -44,9 +44,9 @@ export async function sendWrite<Body>(
     return response;
   }
   // These actions publish nothing by hand. Their responses show reviewers the risks that have arisen since.
-  const onlyReportsRisks = /^\/v1\/requests\/[^/]+\/(approve|reject|update|withdraw)$/.test(path);
+  const onlyReportsRisks = /^\/v1\/requests\/[^/]+\/(approve|reject|reopen|update|withdraw)$/.test(path);
   if (response.status < 300 && onlyReportsRisks) return response;
-  if (response.status < 300) expectEqual('The list of risks that were not refused', risks, []);
+  if (response.status < 300) expectEqual(`The list of risks that ${method} ${path} did not refuse`, risks, []);
   if (response.status < 300 || isRefusedRisk(response))
     expectEqual('Whether a password is a risk', risks.includes('plain-password'), addsPassword);
   if (!isRefusedRisk(response)) return response;

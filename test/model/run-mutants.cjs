@@ -12,7 +12,7 @@ async function withNode(mutant, action) {
   const { runSequences } = require('./run-sequence.ts');
   const node = await ControlledNode.start();
   try {
-    return await action((seed, stepCount) => runSequences(node, seed, stepCount));
+    return await action((seed, stepCount, stride) => runSequences(node, seed, stepCount, stride));
   } finally {
     await node.close();
   }
@@ -21,7 +21,7 @@ async function withNode(mutant, action) {
 async function run(filter = '') {
   const seeds = new Set();
   for (const mutant of mutants.filter(({ name }) => new RegExp(filter).test(name))) {
-    const report = await withNode(mutant, (runFrom) => runFrom(mutant.seed, maxSteps));
+    const report = await withNode(mutant, (runFrom) => runFrom(mutant.seed, maxSteps, mutant.stride));
     const seed = report && Number(/^Seed (\d+)/.exec(report)[1]);
     print(`${report ? `detected by seed ${seed}` : 'NOT DETECTED'}: ${mutant.name}`);
     if (report) seeds.add(seed);

@@ -101,14 +101,15 @@ export async function runSequence(
   }
 }
 
-/** Runs consecutive seeds until they add up to `stepCount` steps. Returns the report of the first one that fails. */
+/** Runs every `stride`-th seed until they add up to `stepCount` steps. Returns the report of the first one that fails. */
 export async function runSequences(
   node: ControlledNode,
   firstSeed: number,
   stepCount: number,
+  stride = 1,
 ): Promise<string | undefined> {
-  for (let seed = firstSeed; seed < firstSeed + stepCount / stepsPerSequence; seed++) {
-    const report = await runSequence(node, seed);
+  for (let count = 0; count < stepCount / stepsPerSequence; count++) {
+    const report = await runSequence(node, firstSeed + count * stride);
     if (report !== undefined) return report;
   }
   return undefined;
