@@ -64,21 +64,21 @@ export const mutants: readonly ModelMutant[] = [
     file: gate,
     find: 'return advanceUndoVersion(state, change, context);',
     replace: 'return;',
-    seed: 96,
+    seed: 114,
   },
   {
     name: 'returns an extended temporary change to the temporary value',
     file: ownership,
     find: 'inverseOf(original, after)',
     replace: 'inverseOf(before, after)',
-    seed: 2,
+    seed: 18,
   },
   {
     name: 'runs due work in opening order instead of by time',
     file: scheduler,
     find: 'a.atMs - b.atMs || rank(a) - rank(b) || ',
     replace: '',
-    seed: 10,
+    seed: 34,
   },
   {
     name: 'publishes before it expires when both are due at the same time',
@@ -100,7 +100,7 @@ export const mutants: readonly ModelMutant[] = [
     file: 'apps/server/src/content/secrets/commands/put-secret.command.ts',
     find: '{ ...candidate, secrets: secretVersions, ',
     replace: '{ ...candidate, ',
-    seed: 6,
+    seed: 51,
     stride: 3,
   },
   {
@@ -124,7 +124,7 @@ export const mutants: readonly ModelMutant[] = [
     file: 'apps/server/src/content/secret-values/secret.rules.ts',
     find: '=> sourceProjectId ?? projectId;',
     replace: '=> projectId ?? sourceProjectId;',
-    seed: 228,
+    seed: 285,
     stride: 19,
   },
   {
@@ -164,7 +164,7 @@ export const mutants: readonly ModelMutant[] = [
     file: 'apps/server/src/content/shares/copy-keeper.ts',
     find: 'version: own.version, isSameValue }',
     replace: 'version: own.version, isSameValue: isSameValue || true }',
-    seed: 23,
+    seed: 621,
     stride: 23,
   },
 ];
