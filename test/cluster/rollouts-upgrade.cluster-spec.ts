@@ -96,9 +96,8 @@ async function expectHealthFromAllClients(staged: StagedProject, { services }: M
   const index = await staged.publish(key, { origin: 'emergency' }, 2);
   await eventually(() => services.every(({ config }) => config.version(key) === 3));
   await staged.waitForHealth(index, 'worse');
-  expect((await staged.healthOf(index))?.apps).toMatchObject([
-    { app: 'mixed', signal: 'listener', after: { all: 10 } },
-  ]);
+  const worseApps = (await staged.healthOf(index))?.apps.filter(({ state }) => state === 'worse');
+  expect(worseApps).toMatchObject([{ app: 'mixed', signal: 'listener', after: { all: 10 } }]);
 }
 
 async function rollOutToMixedFleet(staged: StagedProject): Promise<void> {

@@ -4,7 +4,7 @@ import { sumCountedWork } from './counted-work.rules';
 import { clockToleranceMs, type WindowEvidence } from './evidence.rules';
 import { type PoolStarts, updatePoolStarts } from './pool-starts.rules';
 import { followRestarts } from './restarts.rules';
-import { withoutCandidate } from './rollout-holders.rules';
+import { findHiddenKeys, withoutCandidate } from './rollout-holders.rules';
 import { mayHaveChange, toAppProcesses, valuesOf } from './running-values.rules';
 import {
   isOngoing,
@@ -61,7 +61,8 @@ export function followApp(
       !hasWorkedIn({ from: process.lastSeenAt, to: Infinity }, change, work);
     // Holders also show whether a failure has ended.
     const isJudged = isFailing || unproven.some(mayBeCause);
-    return isJudged ? withoutCandidate(process, evidence.rolloutStartedAt) : process;
+    const hiddenKeys = findHiddenKeys(process, evidence);
+    return { ...(isJudged ? withoutCandidate(process, evidence.rolloutStartedAt) : process), hiddenKeys };
   });
   const awaitedInstances = evidence.awaitedInstances?.filter((awaited) => awaited.app === app) ?? [];
   return { ...followed, processes: judged, failedRestarts, awaitedInstances, poolStarts };

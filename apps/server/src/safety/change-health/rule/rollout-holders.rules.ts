@@ -4,6 +4,7 @@
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { loadAt } from '../../judging/agents.rules';
 import { clockToleranceMs, type WatchedProcess, type WindowEvidence } from './evidence.rules';
+import { reportMs } from './window.rules';
 
 /** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */
 const candidateAftermathMs = 35_000;
@@ -33,6 +34,16 @@ export function isInRollout(process: WatchedProcess, at: number): boolean {
   if (isAgent && loads) return sinceCandidateMs < clockToleranceMs;
   const mayStillBeStarting = haltedKeys !== undefined && at - startedAt < maxStartMs;
   return sinceCandidateMs < candidateAftermathMs || mayStillBeStarting || keepsCandidate(process);
+}
+
+/** Returns the configs of which the process had a candidate, and not the published value, in its latest work. */
+export function findHiddenKeys(process: WatchedProcess, { candidateKeys = [] }: WindowEvidence): readonly string[] {
+  const { loads, heldCandidateAt, lastSeenAt } = process;
+  // A report covers one interval, and can be one interval old.
+  const since = lastSeenAt - 2 * reportMs;
+  if (!loads) return heldCandidateAt !== null && heldCandidateAt >= since ? candidateKeys : [];
+  const latestLoads = loads.filter((load) => load.at > since || load === loadAt(process, since));
+  return latestLoads.flatMap(({ candidates }) => candidates.map(({ key }) => key));
 }
 
 /** Presents a current or former holder of the newest rollout as a process that has only published values. */

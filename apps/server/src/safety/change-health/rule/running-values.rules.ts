@@ -20,6 +20,8 @@ export interface AppProcess extends WatchedProcess {
   readonly readAt: number;
   /** When the process, or the first worker of its pool, started. */
   readonly serviceStartedAt: number;
+  /** The configs whose published values a rollout's candidate has replaced in its latest work. */
+  readonly hiddenKeys?: readonly string[];
 }
 
 /** The values of a process at one time. */
@@ -95,13 +97,17 @@ export function mayHaveChange(values: RunningValues, change: NotedChange): boole
 }
 
 /** Describes the changes that the values lack, in a form whose size does not depend on their number. */
-export function findMissingChanges(values: RunningValues, changes: readonly NotedChange[]): MissingChanges {
-  if (!values.agent && values.pendingKeys.length === 0) return {};
+export function findMissingChanges(
+  values: RunningValues,
+  changes: readonly NotedChange[],
+  hiddenKeys: readonly string[] = [],
+): MissingChanges {
+  if (!values.agent && values.pendingKeys.length === 0 && hiddenKeys.length === 0) return {};
   const unreadKeys = new Set<string>();
   let index = Infinity;
   for (const change of changes) {
     for (const key of change.keys) {
-      if (hasValue(values, key, change)) continue;
+      if (hasValue(values, key, change) && !hiddenKeys.includes(key)) continue;
       unreadKeys.add(key);
       index = Math.min(index, change.index - 1);
     }

@@ -203,10 +203,11 @@ function findReportedWork(
   return { reported, lastReports };
 }
 
-/** Work across a switch of values counts only for the older ones. */
+/** Work across a switch of values counts only for the older ones, and work with a candidate not for the value that it hides. */
 function toGoodWork({ process, from, at, work }: NewWork, changes: readonly NotedChange[]): readonly GoodWork[] {
   const count = countSuccesses([work]);
-  return count > 0 ? [{ from, at, count, ...findMissingChanges(valuesOf(process, from), changes) }] : [];
+  if (count === 0) return [];
+  return [{ from, at, count, ...findMissingChanges(valuesOf(process, from), changes, process.hiddenKeys) }];
 }
 
 /** Returns the samples of a group of instances, such as a zone, or all samples if no group is named. */

@@ -356,6 +356,14 @@ describe('rollouts', () => {
     expect(project.ledger?.window.apps[0]?.suspectedSince).toBeUndefined();
   });
 
+  it('gives a change no credit for work with a candidate of its config', () => {
+    const [hidden, other] = [project.publish(), project.publish('limits')];
+    Object.assign(project, { hasCandidate: true, rolloutStartedAt: project.now });
+    project.run(100);
+    expect(project.healthOf(hidden)?.healthyMs).toBe(0);
+    expect(project.healthOf(other)?.healthyMs).toBeGreaterThan(60_000);
+  });
+
   it('blames a change that is published while all instances hold a candidate', () => {
     project.hasCandidate = true;
     project.rolloutStartedAt = project.now;
