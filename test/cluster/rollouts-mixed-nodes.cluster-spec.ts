@@ -42,7 +42,8 @@ async function rollOutThrough(staged: StagedProject, nodeId: string): Promise<vo
     expect(await badRollout.untilEnded()).toMatchObject({
       state: 'halted',
       reason: expect.stringContaining(holder.identity.instance),
-      apps: [{ holders: 1 }],
+      // Each of the two groups has a holder.
+      apps: [{ holders: 2 }],
     });
   } finally {
     await Promise.all(instances.map((instance) => instance.crash()));
