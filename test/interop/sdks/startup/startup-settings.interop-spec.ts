@@ -227,8 +227,9 @@ describeUnless(withoutTools('bash', 'flock', 'python3'), 'apps that read their s
       expect(waiting).toMatchObject({ stage: 1, waitingFor: expect.stringContaining(`shop/${holders[0]?.name}.`) });
       await restartHolders(shop, holders);
 
-      // One restarted holder passes every stage.
-      expect(await shop.rollout(hasEnded)).toMatchObject({ state: 'finished', untested: like(/after a restart/) });
+      // The work of one restarted holder passes every stage, and the other one is named.
+      const untried = expect.arrayContaining([expect.objectContaining({ code: 'unread' })]);
+      expect(await shop.rollout(hasEnded)).toMatchObject({ state: 'finished', untested: null, untried });
       const { pendingRestarts } = await shop.connections((state) => state.pendingRestarts?.length === 1);
       expect(pendingRestarts).toMatchObject([{ pendingCount: 1, instanceCount: 2 }]);
       await shop.restart(shop.instances.filter((instance) => !holders.includes(instance)));
