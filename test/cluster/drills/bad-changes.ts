@@ -200,9 +200,15 @@ const sizeGuard: Drill = {
     const failures: string[] = [];
     for (const [label, list] of Object.entries({ doubled: [...hosts, ...hosts], empty: [] })) {
       const items = await deployment.itemsOf({ apps: ['api'], revision, fields: { hosts: list } });
-      const reply = await cluster.admin.send((await cluster.leader()).url, 'POST', '/v1/changesets', {
-        body: { title: 'Drill', items },
-      });
+      // The guard holds even if the writer accepts the risk.
+      const reply = await cluster.admin.send(
+        (await cluster.leader()).url,
+        'POST',
+        '/v1/changesets?accept=config-shrunk',
+        {
+          body: { title: 'Drill', items },
+        },
+      );
       if (reply.type === 'response' && reply.status < 300) failures.push(`the ${label} list was accepted`);
       else if (!/^409 .*suspicious-change/.test(replyText(reply))) throw new Error(replyText(reply));
     }

@@ -8,6 +8,9 @@ import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
 import { type ProviderAccount, providerClient } from '../../support/access/identity-provider';
 
+/** Keycloak builds itself at its first start, which takes minutes on a busy machine. */
+const startTimeoutMs = 720_000;
+
 const version = '26.5.6';
 const run = promisify(execFile);
 
@@ -41,10 +44,14 @@ export class KeycloakServer {
     try {
       let output = '';
       for (const stream of [child.stdout, child.stderr]) stream.on('data', (part: Buffer) => (output += String(part)));
-      await eventually('Keycloak has started', (seen) => {
-        if (child.exitCode !== null) throw new Error(`Keycloak exited:\n${output}`);
-        return seen(output).includes('Listening on');
-      });
+      await eventually(
+        'Keycloak has started',
+        (seen) => {
+          if (child.exitCode !== null) throw new Error(`Keycloak exited:\n${output}`);
+          return seen(output).includes('Listening on');
+        },
+        startTimeoutMs,
+      );
       await server.#admin('POST', '', realm(publicUrl));
       return server;
     } catch (error) {
