@@ -38,6 +38,10 @@ it('separates two loads within a second, even if the report of the stop was slow
   ]);
 });
 
+it('forgets the later load that a slow report has seemed to describe', () => {
+  expect(record([0, 1, 0], [62_000, 1, 60_000], [65_000, 2, 65_000])).toEqual([load(2, 0)]);
+});
+
 it('keeps the order of the loads if an earlier report arrives late', () => {
   expect(record([0, 1, 0], [9_000, 2, 0], [9_100, 1, 8_900])).toEqual([load(1, 0), load(2, 9_000)]);
 });

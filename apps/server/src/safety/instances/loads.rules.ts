@@ -31,6 +31,9 @@ const memoryMs = 600_000;
 /** A node derives times from ages, so they are late by the time that a report was under way. */
 const toleranceMs = 1_000;
 
+/** A report is not expected to be under way for longer. */
+const maxDelayMs = 10_000;
+
 const isSameTime = (a: number, b: number): boolean => Math.abs(a - b) <= toleranceMs;
 
 /** A service can be restarted within the tolerance. The order to end it then separates the two loads. */
@@ -55,10 +58,20 @@ function addLoad(loads: readonly Load[], load: Load): readonly Load[] {
 export const mergeLoads = (older: readonly Load[], newer: readonly Load[]): readonly Load[] =>
   newer.reduce(addLoad, older);
 
+/**
+ * A slow report makes its load look like a later one, whose values no further report would update. An agent describes
+ * its latest load, so a later one that it should have described by now has never happened.
+ */
+const withoutLateCopies = (loads: readonly Load[], latest: Load, now: number): readonly Load[] =>
+  loads.filter(
+    ({ at, stoppedAt }) => at <= latest.at + toleranceMs || at > now - maxDelayMs || stoppedAt !== undefined,
+  );
+
 /** Returns the loads, oldest first, with what a report that arrives at `now` says. */
-export function recordLoad(loads: readonly Load[], report: ServiceReport, now: number): readonly Load[] {
+export function recordLoad(known: readonly Load[], report: ServiceReport, now: number): readonly Load[] {
   const { index, candidates, serviceUptimeMs, stopAgeMs } = report;
   const load = { index, candidates, at: now - serviceUptimeMs };
+  const loads = withoutLateCopies(known, load, now);
   if (stopAgeMs === undefined) return addLoad(loads, load);
   const stoppedAt = now - stopAgeMs;
   if (stopAgeMs < serviceUptimeMs) return addLoad(loads, { ...load, stoppedAt });
