@@ -175,6 +175,16 @@ describe('the spare turn', () => {
     expect(app.askAll(names.replace(unready, ''), alone)).toEqual(granted);
   });
 
+  it.each([
+    ['reload', 'granted'],
+    ['exit', 'waiting'],
+  ] as const)('goes to the second of two instances only if the first still serves: %s', (kind, status) => {
+    app.connected = [listed('a'), listed('b')];
+    app.ask('a');
+    app.report('a', 'failed', { failure: { kind } });
+    expect(app.ask('b', { candidates: app.startRollout() })).toBe(status);
+  });
+
   it('does not repeat a fix that has failed to start', () => {
     publishFixOfOutage();
     app.ask('a');

@@ -158,11 +158,19 @@ function isFix({ turns, round }: AppTurns, ask: Ask, work: AppWork): boolean {
 
 /**
  * A fix gets one turn beyond the limit, or despite a stop, so that a single failed instance cannot block it. That needs
- * a third instance, which keeps serving.
+ * another instance that keeps serving: a third one, or the failed one if only its reload has failed.
  */
-function hasSpareTurn(ask: Ask, unavailable: readonly Unavailable[], { connected }: Survey): boolean {
+function hasSpareTurn(
+  { turns }: AppTurns,
+  ask: Ask,
+  unavailable: readonly Unavailable[],
+  { connected }: Survey,
+): boolean {
   const [failed] = unavailable;
   if (!failed || unavailable.length > 1 || failed.reason === 'restarting') return false;
+  const hasFailedReload = turns.some(({ instance, stop }) => instance === failed.instance && stop?.kind === 'reload');
+  if (hasFailedReload && connected.some(({ instance, unready }) => instance === failed.instance && !unready))
+    return true;
   return connected.some(({ instance }) => instance !== ask.instance && instance !== failed.instance);
 }
 
@@ -235,7 +243,7 @@ function findRefusal(app: AppTurns, ask: Ask, { survey, work, now }: Conditions)
   if (permission === 'stopped') return { status: 'stopped', app: recordOutage(app, ask, work, now) };
   if (permission === 'waiting') return { status: 'waiting', app };
 
-  if (mayFix && hasSpareTurn(ask, unavailable, survey)) return undefined;
+  if (mayFix && hasSpareTurn(app, ask, unavailable, survey)) return undefined;
   if (isStopped) return { status: 'waiting', app };
   return fitsLimit(app, ask, unavailable, survey)
     ? undefined
