@@ -84,7 +84,7 @@ const failAfterRollout: Scenario = async (project, app) => {
   const change = await WatchedChange.latest(project);
   await change.expectHealthyFor(15_000);
   writeFileSync(failsOnFile, '');
-  return change.expectWorseUntil(/responses/, () => change.undo());
+  return change.expectLessLikelyUntil(() => change.undo());
 };
 
 const redeploy: Scenario = async (project, app) => {

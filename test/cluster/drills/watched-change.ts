@@ -70,6 +70,20 @@ export class WatchedChange {
     return `worse after ${formatSeconds(detectionMs)}, recovered ${formatSeconds(recoveryMs)} after the fix: ${worse.message}`;
   }
 
+  /** Expects an alarm for a failure after a change that has been tested, and its end after the fix. Resolves with a summary. */
+  async expectLessLikelyUntil(publishFix: () => Promise<unknown>): Promise<string> {
+    const findFailure = (health: Health): string | undefined => health?.apps[0]?.unexplainedFailure;
+    const failing = await this.#until((health) => findFailure(health) !== undefined);
+    assert(
+      failing?.lessLikely?.[0] === this.index && !wasBlamed(failing),
+      `not less likely: ${JSON.stringify(failing)}`,
+    );
+    await publishFix();
+    const recovered = await this.#until((health) => findFailure(health) === undefined);
+    assert(findFailure(recovered) === undefined, `not recovered: ${JSON.stringify(recovered)}`);
+    return `announced, with the change as a less likely cause: ${findFailure(failing)}`;
+  }
+
   /** Expects that work is measured for this long, and that the change was never blamed. Resolves with a summary. */
   async expectHealthyFor(ms: number): Promise<string> {
     const health = await this.#until((current) => wasBlamed(current) || (current?.healthyMs ?? 0) >= ms);

@@ -57,7 +57,7 @@ export const adviseOn = ({ mayBeSigterm }: Failure): string => (mayBeSigterm ? `
 
 /** Describes a change that would be suspected of a failure, had the app not worked well after it. */
 export const describeLessLikely = (app: string): string =>
-  `${app} worked well after this change, and began to fail right after a later one. This change is a less likely cause.`;
+  `${app} worked well with this change, and began to fail later. This change is a less likely cause.`;
 
 /** Describes a failure that was already ongoing at the time of the change. */
 export const describePriorFailure = (app: string, failure: Failure): string =>
