@@ -34,6 +34,14 @@ describe('InstanceRegistry', () => {
     expect(listed()).toEqual([]);
   });
 
+  it('does not list an instance again for a report that its goodbye has overtaken', () => {
+    const { registry, listed } = aRegistry();
+    registry.leave('p', shop);
+    registry.report(grant, { ...shop, index: 5 }, 'sdk');
+    registry.report(grant, { ...shop, client: 'successor', index: 7 }, 'sdk');
+    expect(listed()).toEqual([['a', 'polling', 7]]);
+  });
+
   it('counts a process as short-lived for a minute, even if it reconnects, unless it is a worker of a pool', () => {
     const { registry, time } = aRegistry();
     const shortLived = () => registry.list('p').map(({ isShortLived }) => isShortLived);

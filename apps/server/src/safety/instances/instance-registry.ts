@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import { type ApiKeyGrant, PermittedConfigs } from '../../access/projects/api-key-grant';
 import { groupBy } from '../../common/group-by';
 import type { WatchedKeys } from '../../delivery/read/watch/event-frames';
@@ -61,6 +62,8 @@ const maxInstancesPerProject = 10_000;
 const lostAfterMs = 30_000;
 /** How long a lost instance stays in the list. */
 const lostRetentionMs = 60_000;
+/** A goodbye can overtake an earlier report by this much. */
+const maxReportDelayMs = 10_000;
 /** Clients reconnect within ten seconds, so the list is complete this long after startup. */
 export const warmUpMs = 15_000;
 
@@ -69,6 +72,8 @@ export const warmUpMs = 15_000;
  */
 export class InstanceRegistry {
   readonly #byProject = new Map<string, Map<string, InstanceEntry>>();
+  /** The times of the latest goodbyes. Without a client ID, a process cannot be told from its successor. */
+  readonly #leftAt = new LRUCache<string, number>({ max: 1_000 });
 
   #openedAt: number | undefined;
 
@@ -138,6 +143,8 @@ export class InstanceRegistry {
    * instances.
    */
   report(grant: ApiKeyGrant, report: InstanceReport, sdk: string): boolean {
+    const leftAt = this.#leftAt.get(identityKeyOf(report)) ?? -Infinity;
+    if (this.now() - leftAt < maxReportDelayMs) return true;
     const entry = this.#findOrCreate(grant.projectId, report, sdk);
     if (!entry) return false;
     if (entry.grant?.permitted !== grant.permitted) entry.keys = grant.permitted;
@@ -166,6 +173,7 @@ export class InstanceRegistry {
   }
 
   leave(projectId: string, identity: InstanceIdentity): void {
+    if (identity.client !== '') this.#leftAt.set(identityKeyOf(identity), this.now());
     const entries = this.#byProject.get(projectId);
     entries?.delete(identityKeyOf(identity));
     if (entries?.size === 0) this.#byProject.delete(projectId);
