@@ -164,11 +164,6 @@ it.each([
   expect(app.ask('b')).toBe(status);
 });
 
-it('lets one failing instance try a change that is older than the onset, if no turn has tried it', () => {
-  setTrouble('worse', 'ab');
-  expect(app.askAll('cab')).toEqual(['a']);
-});
-
 describe('an app that is worse after its first restart', () => {
   beforeEach(() => {
     app.prove();

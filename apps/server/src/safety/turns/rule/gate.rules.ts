@@ -225,8 +225,8 @@ function checkPossibleCause({ turns, round }: AppTurns, ask: GateAsk, work: AppW
   if (!isFailing(work, ask.instance)) return refuseForTrouble(work);
   if (isOnTrial(round, ask.changes, work, now)) return 'waiting';
   if (hasStartedWith(round, ask.changes)) return hasTrialFailed(round, work) ? refuseForTrouble(work) : 'allowed';
-  // No turn has tried the changes, so one failing instance does, unless the holder of a current turn may be about to.
-  return turns.length > 0 ? 'waiting' : 'allowed';
+  // No instance has tried the changes, but the holder of a current turn may be about to.
+  return turns.length > 0 ? 'waiting' : refuseForTrouble(work);
 }
 
 /** Records that an outage has stopped the restarts for these changes. Returns the same object if that is known. */
