@@ -4,6 +4,7 @@ import { groupBy } from '../../common/group-by';
 import type { WatchedKeys } from '../../delivery/read/watch/event-frames';
 import type { Counters } from './counters.rules';
 import { type FallbackProblem, identityKeyOf, type InstanceIdentity, type SeenInstance } from './instance';
+import { maxReportDelayMs } from './loads.rules';
 import { doesWork, isLongRunning } from './process-kinds.rules';
 
 /** An instance's watch stream. */
@@ -62,8 +63,6 @@ const maxInstancesPerProject = 10_000;
 const lostAfterMs = 30_000;
 /** How long a lost instance stays in the list. */
 const lostRetentionMs = 60_000;
-/** A goodbye can overtake an earlier report by this much. */
-const maxReportDelayMs = 10_000;
 /** Clients reconnect within ten seconds, so the list is complete this long after startup. */
 export const warmUpMs = 15_000;
 
@@ -72,7 +71,7 @@ export const warmUpMs = 15_000;
  */
 export class InstanceRegistry {
   readonly #byProject = new Map<string, Map<string, InstanceEntry>>();
-  /** The times of the latest goodbyes. Without a client ID, a process cannot be told from its successor. */
+  /** The times of the latest goodbyes, which can overtake an earlier report of the same client. */
   readonly #leftAt = new LRUCache<string, number>({ max: 1_000 });
 
   #openedAt: number | undefined;

@@ -32,7 +32,7 @@ const memoryMs = 600_000;
 const toleranceMs = 1_000;
 
 /** A report is not expected to be under way for longer. */
-const maxDelayMs = 10_000;
+export const maxReportDelayMs = 10_000;
 
 const isSameTime = (a: number, b: number): boolean => Math.abs(a - b) <= toleranceMs;
 
@@ -64,7 +64,7 @@ export const mergeLoads = (older: readonly Load[], newer: readonly Load[]): read
  */
 const withoutLateCopies = (loads: readonly Load[], latest: Load, now: number): readonly Load[] =>
   loads.filter(
-    ({ at, stoppedAt }) => at <= latest.at + toleranceMs || at > now - maxDelayMs || stoppedAt !== undefined,
+    ({ at, stoppedAt }) => at <= latest.at + toleranceMs || at > now - maxReportDelayMs || stoppedAt !== undefined,
   );
 
 /** Returns the loads, oldest first, with what a report that arrives at `now` says. */
