@@ -7,6 +7,7 @@ import { connect } from '@config-guardian/client';
 import { ChangeRequestPublisher } from '../../../apps/server/src/changes/change-requests/publishing/change-request-publisher';
 import { ChangeRequestScheduler } from '../../../apps/server/src/changes/change-requests/publishing/change-request-scheduler';
 import { withheldText } from '../../../apps/server/src/safety/instances/reason.rules';
+import type { RolloutPreviewDto } from '../../../apps/server/src/safety/rollouts/api/rollouts.dto';
 import { CommandLine } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
@@ -176,6 +177,10 @@ describeUnless(withoutProc, 'the agent', () => {
     service = createServer((_, response) => response.writeHead(isHealthy() ? 200 : 500).end()).listen(0, '127.0.0.1');
     await once(service, 'listening');
     return ['--health', `http://127.0.0.1:${(service.address() as AddressInfo).port}/health`];
+  }
+  async function previewMenu(): Promise<RolloutPreviewDto> {
+    const request = suite.world.asAdmin('post', `/v1/projects/${suite.shop.id}/rollout-previews`);
+    return (await request.send({ keys: ['menu'] }).expect(200)).body as RolloutPreviewDto;
   }
   async function anotherConfig(): Promise<ValueChanges> {
     const other = new ValueChanges(suite.world, suite.shop, 'other');
@@ -391,8 +396,9 @@ describeUnless(withoutProc, 'the agent', () => {
     service = createServer((_, response) => response.end('http_requests_total{code="200"} 1')).listen(0, '127.0.0.1');
     await once(service, 'listening');
     const url = `http://127.0.0.1:${(service.address() as AddressInfo).port}/metrics`;
-    const agent = await start('--metrics', url, '--validate', '! grep extra menu.json');
-    await eventually(() => agent.err.includes('Measuring HTTP responses with http_requests_total.'));
+    await start('--metrics', url, '--validate', '! grep extra menu.json');
+    // The agent's first report can precede its first scrape, and the node knows no better until the next report.
+    await eventually(async () => (await previewMenu()).countsWork);
     const result = await shell.cg('set', 'menu', JSON.stringify({ ...initial, discount: 20, extra: 1 }), '--stages');
     expect(result).toMatchObject({ code: 1, err: expect.stringContaining('halted in stage 1') });
     expect(result.err).not.toMatch(/Warning|Spring/);
@@ -402,9 +408,7 @@ describeUnless(withoutProc, 'the agent', () => {
     service = createServer((_, response) => response.end('queue_length 1')).listen(0, '127.0.0.1');
     await once(service, 'listening');
     await start('--watches-files', '--metrics', `http://127.0.0.1:${(service.address() as AddressInfo).port}/metrics`);
-    const path = `/v1/projects/${suite.shop.id}/rollout-previews`;
-    const preview = async () => (await suite.world.asAdmin('post', path).send({ keys: ['menu'] })).body.warnings[0];
-    expect(await eventually(preview)).toMatchObject({ code: 'no-request-metric' });
+    await eventually(async (seen) => seen((await previewMenu()).warnings[0]?.code) === 'no-request-metric');
 
     const { code, err } = await shell.cg('set', 'menu#/discount', '20', '--stages', '100%/1s');
 
@@ -419,22 +423,14 @@ describeUnless(withoutProc, 'the agent', () => {
     const { err } = await shell.cg('set', 'menu#/discount', '20', '--stages', '100%/1s');
     expect(err).toMatch(/Warning: No instance of web counts requests.*--count-requests[^]*Started rollout/);
 
-    const path = `/v1/projects/${shop.id}/rollout-previews`;
-    const preview = async () =>
-      (
-        await world
-          .asAdmin('post', path)
-          .send({ keys: ['menu'] })
-          .expect(200)
-      ).body;
     const options = { urls: [world.url], apiKey: shop.apiKey, warn: () => undefined };
     const clients = [await connect({ ...options, app: 'web', instance: 'beside' })];
     try {
       clients[0]?.record('job', true);
-      expect(await preview()).toMatchObject({ instanceCount: 2, countsWork: true, warnings: [] });
+      expect(await previewMenu()).toMatchObject({ instanceCount: 2, countsWork: true, warnings: [] });
       clients.push(await connect({ ...options, app: 'mailer', signals: false }));
       await rollouts.connect({ app: 'custom', instance: 'only' });
-      expect(await preview()).toMatchObject({
+      expect(await previewMenu()).toMatchObject({
         countsWork: false,
         warnings: [
           { code: 'requests-not-counted', apps: ['mailer'] },
