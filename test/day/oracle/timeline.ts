@@ -232,14 +232,23 @@ export class Timeline {
     return this.provenTimes.get(change)!;
   }
 
+  private isUnpublished(edit: EditName, at: number): boolean {
+    return !this.changes.some((change) => change.at <= at && change.added.includes(edit));
+  }
+
   private findProof(change: Change): number {
     // A service that never loaded a change runs its values only by chance, as after the undo of a pending one.
     const usedAt = this.firstUseOf(change);
+    const keys = [...change.added, ...change.removed].map((edit) => this.keyOf(edit));
+    const hidesChange = (edit: EditName, at: number): boolean =>
+      keys.includes(this.keyOf(edit)) && !change.edits.includes(edit) && this.isUnpublished(edit, at);
     for (const { from, to } of this.goodPeriods) {
       let [provenAt, lastAt] = [Infinity, -Infinity];
       for (const { at, edits } of within(this.requests, Math.max(from, usedAt), to)) {
         // The alarm of a bad published value lasts until its staged fix is published.
         if (!containsChange(edits, change) || this.badEditsIn(this.publishedAt(at)).length > 0) continue;
+        // A candidate replaces the whole value of its config, so its work says nothing about the published one.
+        if (edits.some((edit) => hidesChange(edit, at))) continue;
         if (at - lastAt > maxPauseMs) provenAt = this.deadline(at, provingMs);
         if (at >= provenAt) return at;
         lastAt = at;
