@@ -20,3 +20,13 @@ it('shows a recovery in an open window, also if only the failure has kept that w
   project.run(30);
   expect(project.window.closedAt).not.toBeNull();
 });
+
+it('still shows a recovery after a roll-over, so that a rollout does not take the outage for normal', () => {
+  const project = new WatchedProject();
+  const first = project.publish();
+  for (let minute = 0; minute < 29; minute++) project.publishWithErrors(0, 60);
+  project.publishWithErrors(1, 60);
+  project.publishWithErrors(0, 120);
+  expect(project.window.id).toBeGreaterThan(first);
+  expect(toAppWork(project.window.apps[0]).recoveredAt).toBeGreaterThan(project.now - 120_000);
+});

@@ -25,11 +25,11 @@ function findTrouble({ failures, gate, suspectedSince }: WatchedApp): Trouble | 
 
 export function toAppWork(app: WatchedApp | undefined): AppWork {
   if (!app) return {};
-  const recoveries = app.failures.filter(isFailedWork).flatMap(({ recoveredAt }) => recoveredAt ?? []);
   return {
     provenIndex: app.gate?.provenIndex,
     failingInstances: app.gate?.failingInstances,
     trouble: findTrouble(app),
-    recoveredAt: Math.max(0, ...recoveries),
+    // Unlike the failures that are over, this is carried into the next window.
+    recoveredAt: app.clearedAt,
   };
 }

@@ -38,7 +38,7 @@ export interface AppWork {
   /** The connected instances whose latest work mostly failed. That can be too little work for a suspicion. */
   readonly failingInstances?: readonly string[] | undefined;
   readonly trouble?: Trouble | undefined;
-  /** When the app last recovered from failing work. */
+  /** When the app's last recovery was proven. */
   readonly recoveredAt?: number | undefined;
   /** The consensus term, which changes with the leader that judges the work. */
   readonly term?: number | undefined;
