@@ -168,7 +168,10 @@ it('reloads from the history in which apps a rollout has tested a change', async
   expect(recentChanges.of(fixture.project.id).map(({ testedIn }) => testedIn)).toEqual([['web'], undefined]);
 });
 
-it('sees a recovery behind a restarted agent only once it has applied its values', async () => {
+it.each([
+  ['has applied its values', { problem: '--health fails with HTTP 500' }],
+  ['is ready', { unready: true }],
+])('sees a recovery in a restarted instance only once it %s', async (_condition, startReport) => {
   const first = await suite.connect({ instance: 'a' });
   const index = await suite.publish(2);
   await first.post('applied', { index: 0, failures: [{ key: 'menu', kind: 'reload' }] });
@@ -176,7 +179,7 @@ it('sees a recovery behind a restarted agent only once it has applied its values
   await first.post('applied', { index: 0, leaving: true });
   await suite.crash([first]);
   const second = await suite.connect({ instance: 'a' });
-  await second.post('applied', { index: 0, problem: '--health fails with HTTP 500' });
+  await second.post('applied', { index: 0, ...startReport });
   await suite.run(40, 'good');
   expect(await suite.healthOf(index)).toMatchObject({ state: 'worse', apps: [{ failedAt: expect.any(String) }] });
 

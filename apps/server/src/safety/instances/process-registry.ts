@@ -54,6 +54,8 @@ interface ProcessEntry extends InstanceIdentity {
   goodbye?: { readonly permitted: PermittedConfigs | null };
   /** Since when it has been reporting that it has not applied its values. */
   problemSince?: number | undefined;
+  /** Whether it takes turns, and reports that it is not ready. */
+  isUnready?: boolean | undefined;
   failures: readonly (ValueFailure & { readonly at: number })[];
   /** Its pending configs and its work, as of its latest applied report. */
   unreadKeys?: readonly string[] | undefined;
@@ -210,6 +212,7 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
       return process.failures.find((known) => known.key === key && known.kind === kind) ?? { key, kind, at };
     });
     process.startedAt = Math.min(process.startedAt, now - (report.uptimeMs ?? 0));
+    process.isUnready = report.unready;
     process.unreadKeys = report.unreadKeys;
     process.baseline = report.baseline;
     process.hasUnusableMetrics = report.hasUnusableMetrics;

@@ -102,7 +102,7 @@ export class WatchedProcesses {
     const view = toProcess(process, now);
     return {
       ...view,
-      hasProblem: process.problemSince !== undefined,
+      hasProblem: process.problemSince !== undefined || process.isUnready,
       report: this.#reports.get(process) ?? null,
       failures: process.failures,
       unreadKeys: process.unreadKeys,

@@ -52,7 +52,7 @@ export interface WatchedProcess extends Process {
   /** Its newest report, which is for the previous window right after a roll-over. */
   readonly report: WindowReport | null;
   readonly failures: readonly ReportedFailure[];
-  /** Whether it reports that it has not applied its values, as an agent does until its service is healthy. */
+  /** Whether it reports that it is not ready, or has not applied its values, as while its service starts. */
   readonly hasProblem?: boolean | undefined;
   /**
    * All its pending configs, offered or not. They are from its last applied report, which every process sends to
