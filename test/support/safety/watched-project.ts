@@ -22,6 +22,8 @@ export type ScriptedProcess = { -readonly [Field in keyof WatchedProcess]: Watch
   isIdle: boolean;
   /** Set if it reads "checkout" only at startup, to the content that it has read. */
   startupContent?: string;
+  /** Set if it gets no candidate. */
+  isControl?: boolean;
   /** Replaces the project's shares. */
   shares?: Shares;
   /** The cumulative responses at each second of its life. */
@@ -159,7 +161,7 @@ export class WatchedProject {
     const isPending = (process.startupContent ?? this.content) !== this.content;
     process.unreadKeys = isPending ? ['checkout'] : undefined;
     process.baseline = isPending ? countBetween(process, this.now - counterPeriods.beforeMs, this.now) : undefined;
-    if (this.hasCandidate) process.heldCandidateAt = this.now;
+    if (this.hasCandidate && !process.isControl) process.heldCandidateAt = this.now;
     this.#report(process, reportMs);
   }
 

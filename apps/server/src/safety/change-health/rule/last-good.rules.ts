@@ -130,7 +130,8 @@ function selectStillUntested(
   // The newest change is decided first, because an older one can stay untested with its successor.
   for (const change of changes.toReversed()) {
     const successor = findSuccessor(change, context);
-    const untestedSuccessor = kept.find(({ index }) => index === successor?.index);
+    // A pending successor does not count, because the app still runs the change, whose work can then test it.
+    const untestedSuccessor = kept.find(({ index, isPending }) => index === successor?.index && !isPending);
     const decision =
       decideOnEvidence(change, untestedSuccessor, facts, context) ?? decideOnTime(change, facts, context);
     if (decision.kind === 'untested') kept.unshift(decision.change);
@@ -150,7 +151,7 @@ const staysUntested = (change: UntestedChange): Decision => ({ kind: 'untested',
 
 /**
  * Decides from the app's failures and work. The first rule that applies decides, and the result is undefined if none
- * does. `untestedSuccessor` is the change's successor, if that stays untested.
+ * does. `untestedSuccessor` is the change's successor, if that is in use and stays untested.
  */
 function decideOnEvidence(
   change: UntestedChange,
@@ -163,15 +164,17 @@ function decideOnEvidence(
   // Suppose that A breaks the app, or fails to fix it, and B replaces A during that failure. If A became a last good
   // value while B is untested, a Restore of B would return to A.
   if (untestedSuccessor && wasReplacedDuringFailure(change, untestedSuccessor, app)) return staysUntested(change);
-  if (isHiddenByFix(change, context)) return staysUntested({ ...change, hiddenUntil: now });
 
+  const isHidden = isHiddenByFix(change, context);
   const wasPartOfRecovery = change.index <= fixIndex && !change.isPending && hasWorked(change, context);
-  if (wasPartOfRecovery) return becomesLastGood;
+  if (wasPartOfRecovery && !isHidden) return becomesLastGood;
 
+  const updated = isHidden ? { ...change, hiddenUntil: now } : change;
   // As above, but B replaced A before the signs of a failure had become a verdict.
-  if (untestedSuccessor && wasReplacedDuringSigns(change, untestedSuccessor, window)) return staysUntested(change);
+  if (untestedSuccessor && wasReplacedDuringSigns(change, untestedSuccessor, window)) return staysUntested(updated);
+  // Work with a candidate does not count for the value that it hides, so this can only come from other instances.
   if (hasDoneGoodWork(change, app, signsSince ?? now)) return becomesLastGood;
-  return undefined;
+  return isHidden ? staysUntested(updated) : undefined;
 }
 
 /** Decides for a change with too little evidence either way, from how long the app has run with it. */
@@ -196,16 +199,15 @@ function wasReplacedDuringFailure({ index }: UntestedChange, successor: Untested
 const isHiddenByFix = ({ index, keys }: UntestedChange, { app, candidateKeys = [] }: AppContext): boolean =>
   keys.some((key) => candidateKeys.includes(key)) && app.failures.some(({ suspects }) => suspects.includes(index));
 
-/**
- * Returns whether the successor replaced the change while the app showed signs of a failure. A pending successor does
- * not count, because the app still runs the change, whose work can then test it.
- */
+/** Returns whether the successor replaced the change while the app showed signs of a failure. */
 const wasReplacedDuringSigns = ({ keys }: UntestedChange, successor: UntestedChange, window: HealthWindow): boolean =>
-  !successor.isPending &&
   window.keys.some(({ key, replacedDuringSigns }) => keys.includes(key) && replacedDuringSigns?.to === successor.at);
 
-function hasDoneGoodWork(change: UntestedChange, { work }: WatchedApp, until: number): boolean {
-  const { count, healthyMs } = sumCountedWork(work, change, { from: change.hiddenUntil ?? change.at, to: until });
+/** A former suspect gets no credit for the work from before the app's recovery. */
+function hasDoneGoodWork(change: UntestedChange, { work, failures }: WatchedApp, until: number): boolean {
+  const blaming = failures.filter(({ suspects }) => suspects.includes(change.index));
+  const from = Math.max(change.at, ...blaming.flatMap(({ recoveredAt }) => recoveredAt ?? []));
+  const { count, healthyMs } = sumCountedWork(work, change, { from, to: until });
   return count >= minSampleSize && healthyMs >= minTestMs;
 }
 

@@ -38,10 +38,14 @@ export function isInRollout(process: WatchedProcess, at: number): boolean {
 
 /** Returns the configs of which the process had a candidate, and not the published value, in its latest work. */
 export function findHiddenKeys(process: WatchedProcess, { candidateKeys = [] }: WindowEvidence): readonly string[] {
-  const { loads, heldCandidateAt, lastSeenAt } = process;
+  const { loads, heldCandidateAt, lastSeenAt, unreadKeys = [] } = process;
   // A report covers one interval, and can be one interval old.
   const since = lastSeenAt - 2 * reportMs;
-  if (!loads) return heldCandidateAt !== null && heldCandidateAt >= since ? candidateKeys : [];
+  if (!loads) {
+    const wasHolder = heldCandidateAt !== null && heldCandidateAt >= since;
+    // A holder that needs a restart for a candidate still runs the value that it started with.
+    return wasHolder ? candidateKeys.filter((key) => !unreadKeys.includes(key)) : [];
+  }
   const latestLoads = loads.filter((load) => load.at > since || load === loadAt(process, since));
   return latestLoads.flatMap(({ candidates }) => candidates.map(({ key }) => key));
 }

@@ -81,7 +81,7 @@ export interface UntestedChange extends NotedChange {
   readonly isPending?: true | undefined;
   /** When such a restart first used it. */
   readonly restartedAt?: number | undefined;
-  /** For a suspect, the last time that a rollout's candidate replaced it. Earlier work does not count in its favor. */
+  /** For a suspect, the last time that a rollout's candidate replaced it. That time does not count in its favor. */
   readonly hiddenUntil?: number | undefined;
 }
 
