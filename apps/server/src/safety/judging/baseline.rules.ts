@@ -14,6 +14,8 @@ export const minSampleSize = 20;
 export const healthyShare = 0.05;
 /** From this failure share on, work counts as failing, whatever is normal for the app. */
 export const failingShare = 0.5;
+/** From this failure share on, enough work is an outage. */
+export const outageShare = 0.8;
 /**
  * In a healthy app, this caps the failure share that a process takes from its own earlier counts. It is high enough to
  * excuse one faulty machine, and low enough that an outage still exceeds it.

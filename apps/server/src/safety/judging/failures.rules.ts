@@ -15,11 +15,18 @@
 // `scaleToStage` shortens a period if the stage lasts under ten minutes.
 // Times are epoch milliseconds on the leader's clock.
 import { type Count, noCount } from '../instances/counters.rules';
-import { earlierShareOf, failingShare, healthyShare, wasAppHealthy, wasFailingBefore } from './baseline.rules';
-import { suspiciousDebt } from './debt.rules';
+import {
+  earlierShareOf,
+  failingShare,
+  healthyShare,
+  outageShare,
+  wasAppHealthy,
+  wasFailingBefore,
+} from './baseline.rules';
+import { failingDebt, suspiciousDebt } from './debt.rules';
 import { findIsolatedFailure } from './outlier.rules';
 import { isCurrentHolder, isPending, reportOf } from './process.rules';
-import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
+import type { Episode, Scorecard, SuspiciousScorecard } from './scorecard.rules';
 import { kindOf, signalRules } from './signals.rules';
 import { type AppBaseline, type AppView, type Finding, scaleToStage } from './trial.rules';
 import { sumWork } from './work.rules';
@@ -44,8 +51,7 @@ const waitsMs = {
   },
 } as const;
 
-/** An outage is work with at least this share and number of failures. */
-const outageShare = 0.8;
+/** An outage needs this many failures. */
 export const minOutageCount = 10;
 /** The shortest wait for a failure that is not an outage. */
 const minPartialWaitMs = 30_000;
@@ -56,6 +62,10 @@ const maxControlDebtShare = 0.25;
 
 export const isOutage = ({ all, bad }: Count): boolean => bad >= Math.max(minOutageCount, outageShare * all);
 
+/** An outage counts if it makes up the episode, or if it has lasted long enough to make the holders fail by itself. */
+const hasOutage = (episode: Episode): boolean =>
+  isOutage(episode.with) || (episode.outageSeconds >= failingDebt && episode.with.bad >= minOutageCount);
+
 /** Returns whether the holders have lost so much work that the change cannot be called harmless. */
 export function isSuspicious(
   scorecard: Scorecard,
@@ -65,7 +75,7 @@ export function isSuspicious(
   // Without an episode, the holders have no debt. `ignore` has the kinds of signals that the user chose not to judge.
   if (!episode || trial.ignore.some((ignored) => ignored === kindOf(signal))) return false;
   // Short-lived processes are always warming up, and have almost no baseline, so only an outage counts.
-  if (app.isShortLived && !isOutage(episode.with)) return false;
+  if (app.isShortLived && !hasOutage(episode)) return false;
   // A short stage has a lower threshold. Debts are in seconds, but `scaleToStage` takes milliseconds.
   const thresholdMs = scaleToStage(suspiciousDebt * 1_000, trial);
   return holders.debt * 1_000 >= thresholdMs;
@@ -117,7 +127,7 @@ function waitMsOf(view: AppView, scorecard: SuspiciousScorecard): number {
   // The wait of a noisy signal must outlast a warm-up, so it does not shrink with the stage.
   if (signalRules[kindOf(signal)].isNoisy) return noisy;
   // A partial failure always gets a wait, because a cold cache or connection pool can cause one.
-  const waitMs = isOutage(episode.with) ? reliable : Math.max(reliable, minPartialWaitMs);
+  const waitMs = hasOutage(episode) ? reliable : Math.max(reliable, minPartialWaitMs);
   return scaleToStage(waitMs, trial);
 }
 
@@ -130,7 +140,7 @@ export function failsWithoutChange({ signal, before, episode }: Scorecard, app: 
 
 /** Only a reliable signal shows an outage, because a noisy one can fail completely during a warm-up. */
 function isNewOutage(view: AppView, scorecard: SuspiciousScorecard): boolean {
-  if (signalRules[kindOf(scorecard.signal)].isNoisy || !isOutage(scorecard.episode.with)) return false;
+  if (signalRules[kindOf(scorecard.signal)].isNoisy || !hasOutage(scorecard.episode)) return false;
   return !failsWithoutChange(scorecard, view.app) && !mayAwaitFix(view, scorecard);
 }
 

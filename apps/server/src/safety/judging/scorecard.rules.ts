@@ -10,6 +10,7 @@
 // - after one step, the debt is 5 (`suspiciousDebt`), and the change cannot be called harmless;
 // - after four, it is 20 (`failingDebt`), and failures.rules.ts starts the wait after which it blames the change.
 import { addCounts, type Count, noCount } from '../instances/counters.rules';
+import { outageShare } from './baseline.rules';
 import {
   type Balance,
   debtPerSecondOf,
@@ -60,6 +61,8 @@ export interface Episode {
   /** The counts during the episode, with the change (holders) and without it (controls). */
   readonly with: Count;
   readonly without: Count;
+  /** For how long nearly all work has now failed without a break. Earlier good work does not dilute this. */
+  readonly outageSeconds: number;
   readonly peakControlDebt: number;
   readonly peakDebt: number;
   /** Whether the last step missed its requirement and left the debt at its peak. Only such a step is conclusive. */
@@ -98,6 +101,7 @@ const newEpisode = (onset: Episode['onset']): Episode => ({
   onset,
   with: noCount,
   without: noCount,
+  outageSeconds: 0,
   peakControlDebt: 0,
   peakDebt: 0,
   isWorsening: false,
@@ -237,6 +241,7 @@ function stepEpisode(
     onset: episode.onset,
     with: addCounts(episode.with, holderRating.work),
     without: addCounts(episode.without, controlRating.work),
+    outageSeconds: nextOutageSeconds(episode, signal, holderRating, step),
     peakControlDebt: Math.max(episode.peakControlDebt, controls.debt),
     peakDebt: Math.max(episode.peakDebt, holders.debt),
     isWorsening: holderRating.shortfall > 0 && holders.debt >= episode.peakDebt,
@@ -244,6 +249,17 @@ function stepEpisode(
     // A smaller debt is noise, for which no holder is singled out.
     suspect: holders.debt >= suspiciousDebt ? followWorst(episode.suspect, signal, step) : undefined,
   };
+}
+
+function nextOutageSeconds(
+  { outageSeconds }: Episode,
+  signal: string,
+  { shortfall, work }: Rating,
+  step: ScorecardStep,
+): number {
+  if (shortfall > 0 && work.bad >= outageShare * work.all) return outageSeconds + step.seconds;
+  // While the failing holders restart, the good work of the pending ones does not show that the outage is over.
+  return hasWorkWithWholeChange(signal, step) ? 0 : outageSeconds;
 }
 
 function nextFailingSince({ failingSince }: Episode, debt: number, rating: Rating, now: number): number | undefined {

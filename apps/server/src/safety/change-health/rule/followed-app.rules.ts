@@ -26,11 +26,16 @@ const hasWorkedIn = (period: Period, change: UntestedChange, work: readonly Work
 /** Returns the untested changes that had not been seen to work when the newest rollout began, or came after that. */
 function selectUnprovenAtRollout(
   untested: readonly UntestedChange[],
-  work: readonly WorkPeriod[],
+  watched: WatchedApp | undefined,
   rolloutStartedAt = Infinity,
 ): readonly UntestedChange[] {
+  const { work = [], suspectedSince = Infinity } = watched ?? {};
+  // A slow start delays the first failure, and so the verdict.
+  const wasSuspected = suspectedSince < rolloutStartedAt;
+  const awaitedVerdict = ({ at, restartedAt = at }: UntestedChange): boolean =>
+    wasSuspected || restartedAt > rolloutStartedAt - verdictMs;
   return untested
-    .filter(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > rolloutStartedAt - verdictMs)
+    .filter((change) => !change.isPending && awaitedVerdict(change))
     .filter((change) => !hasWorkedIn({ from: change.at, to: rolloutStartedAt }, change, work));
 }
 
@@ -51,7 +56,7 @@ export function followApp(
   const followed = followRestarts(untested, { app, processes: starters, failedRestarts, now: evidence.now });
   const isFailing = watched?.failures.some(isOngoing) ?? false;
   const work = watched?.work ?? [];
-  const unproven = selectUnprovenAtRollout(followed.untested, work, evidence.rolloutStartedAt);
+  const unproven = selectUnprovenAtRollout(followed.untested, watched, evidence.rolloutStartedAt);
   const judged = processes.map((process) => {
     const values = valuesOf(process, process.lastSeenAt);
     // If a change has worked since a holder ended, its candidate was the cause.

@@ -122,6 +122,30 @@ describe('a change that agents apply', () => {
     expect(project.healthOf(index)?.state).toBe('worse');
   });
 
+  it('is worse although a rollout begins while it is suspected, long after a slow start', () => {
+    const index = publish(5);
+    restart(instances[0], index, 1);
+    instances[0].service.isIdle = true;
+    project.run(30);
+    instances[0].service.isIdle = false;
+    project.run(12);
+    Object.assign(project, { hasCandidate: true, rolloutStartedAt: project.now });
+    project.run(20);
+    expect(project.healthOf(index)?.state).toBe('worse');
+  });
+
+  it('is worse without the wait of a partial failure, although only the other instances work while the failing one restarts', () => {
+    const index = publish(5);
+    restart(instances[0], index, 1);
+    project.run(12);
+    restart(instances[0], index, 1);
+    instances[0].service.isIdle = true;
+    project.run(5);
+    instances[0].service.isIdle = false;
+    project.run(20);
+    expect(project.healthOf(index)?.state).toBe('worse');
+  });
+
   it('is worse within 30 s although its undo has made the other instances the newest', () => {
     const bad = publish(5);
     restart(instances[0], bad, 1);
