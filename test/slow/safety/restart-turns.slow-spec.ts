@@ -166,6 +166,9 @@ it('hurries the return from a halted candidate, but not together with a change t
   const drop = { index, dropsCandidate: true };
   expect(await first!.askForTurn({ ...drop, keys: ['menu', 'untried'] })).toMatchObject({ drain: true });
   await first!.reportRestart('skipped', { index });
+  // This service started before the published value, and so has never had the candidate of its config.
+  expect(await first!.askForTurn({ ...drop, runningIndex: 0 })).toMatchObject({ drain: true });
+  await first!.reportRestart('skipped', { index });
   expect(await second!.askForTurn(drop)).toMatchObject({ drain: false });
 });
 

@@ -112,7 +112,9 @@ export class TurnsService implements OnModuleInit {
     };
     const changeKinds = await this.recoveries.findKinds(projectId, findCurrentChanges().changes, dto.runningIndex);
     const originOf = (change: Change): ChangeOrigin => {
-      const replacesCandidate = dropsCandidate && this.recoveries.precedesCandidate(projectId, change);
+      // A value from after the service's start is new to it, even if a rollout of that config has followed.
+      const isNew = change.index > (dto.runningIndex ?? Infinity);
+      const replacesCandidate = dropsCandidate && !isNew && this.recoveries.precedesCandidate(projectId, change);
       const storedKind = changeKinds.find((other) => isSameChange(other, change))?.kind ?? 'edit';
       const kind = replacesCandidate ? 'known-good' : storedKind;
       return { kind, madeAt: this.recoveries.findMadeAt(projectId, change) };
