@@ -14,6 +14,7 @@ import {
   type HealthWindow,
   isOngoing,
   type LastGood,
+  minProofMs,
   type NotedChange,
   type UntestedChange,
   type WatchedApp,
@@ -130,8 +131,7 @@ function selectStillUntested(
   // The newest change is decided first, because an older one can stay untested with its successor.
   for (const change of changes.toReversed()) {
     const successor = findSuccessor(change, context);
-    // A pending successor does not count, because the app still runs the change, whose work can then test it.
-    const untestedSuccessor = kept.find(({ index, isPending }) => index === successor?.index && !isPending);
+    const untestedSuccessor = kept.find(({ index }) => index === successor?.index);
     const decision =
       decideOnEvidence(change, untestedSuccessor, facts, context) ?? decideOnTime(change, facts, context);
     if (decision.kind === 'untested') kept.unshift(decision.change);
@@ -151,7 +151,7 @@ const staysUntested = (change: UntestedChange): Decision => ({ kind: 'untested',
 
 /**
  * Decides from the app's failures and work. The first rule that applies decides, and the result is undefined if none
- * does. `untestedSuccessor` is the change's successor, if that is in use and stays untested.
+ * does. `untestedSuccessor` is the change's successor, if that stays untested.
  */
 function decideOnEvidence(
   change: UntestedChange,
@@ -161,17 +161,20 @@ function decideOnEvidence(
 ): Decision | undefined {
   const { window, app, now } = context;
   if (isSuspectIn(app, change)) return staysUntested(change);
-  // Suppose that A breaks the app, or fails to fix it, and B replaces A during that failure. If A became a last good
-  // value while B is untested, a Restore of B would return to A.
-  if (untestedSuccessor && wasReplacedDuringFailure(change, untestedSuccessor, app)) return staysUntested(change);
+  // Suppose that B replaces A, so that B's work counts for both. If A became a last good value while B is untested, a
+  // Restore of B would return to A. That must not happen if A was never tried, broke the app, or failed to fix it.
+  if (untestedSuccessor && wasReplacedUntried(change, untestedSuccessor, context)) return staysUntested(change);
+  // While B is pending, the app still runs A, whose work can then test it.
+  const usedSuccessor = untestedSuccessor?.isPending ? undefined : untestedSuccessor;
+  if (usedSuccessor && wasReplacedDuringFailure(change, usedSuccessor, app)) return staysUntested(change);
 
   const isHidden = isHiddenByFix(change, context);
   const wasPartOfRecovery = change.index <= fixIndex && !change.isPending && hasWorked(change, context);
   if (wasPartOfRecovery && !isHidden) return becomesLastGood;
 
   const updated = isHidden ? { ...change, hiddenUntil: now } : change;
-  // As above, but B replaced A before the signs of a failure had become a verdict.
-  if (untestedSuccessor && wasReplacedDuringSigns(change, untestedSuccessor, window)) return staysUntested(updated);
+  // Here, B replaced A before the signs of a failure had become a verdict.
+  if (usedSuccessor && wasReplacedDuringSigns(change, usedSuccessor, window)) return staysUntested(updated);
   // Work with a candidate does not count for the value that it hides, so this can only come from other instances.
   if (hasDoneGoodWork(change, app, signsSince ?? now)) return becomesLastGood;
   return isHidden ? staysUntested(updated) : undefined;
@@ -190,6 +193,17 @@ function decideOnTime(change: UntestedChange, { signsSince }: TestFacts, context
 function wasReplacedDuringFailure({ index }: UntestedChange, successor: UntestedChange, app: WatchedApp): boolean {
   const unended = app.failures.filter(({ recoveredAt = Infinity }) => recoveredAt >= successor.at);
   return unended.some(({ suspects, onsetAt }) => onsetAt < successor.at || suspects.includes(index));
+}
+
+/** Returns whether the change needed a restart, and has done hardly any work without its successor. */
+function wasReplacedUntried(change: UntestedChange, successor: UntestedChange, context: AppContext): boolean {
+  const needsRestart = context.window.keys.some(
+    ({ key, isReadAtStartup }) => isReadAtStartup && change.keys.includes(key),
+  );
+  if (!needsRestart || !countsRequests(context)) return false;
+  const healthyMsOf = (other: UntestedChange): number =>
+    sumCountedWork(context.app.work, other, { from: other.at, to: Infinity }).healthyMs;
+  return healthyMsOf(change) - healthyMsOf(successor) < minProofMs;
 }
 
 /**

@@ -234,6 +234,19 @@ describe('a change that agents apply', () => {
     expect([...findLastGoodIndexes(project.ledger!.window, 'web')]).toEqual([['checkout', bad - 1]]);
   });
 
+  it('does not join the last good values before its undo does, if no instance has tried it', () => {
+    const untried = publish(64);
+    const undo = project.publish();
+    for (const { agent } of instances) agent.loads = agent.loads?.map((load) => ({ ...load, index: undo }));
+    const restoreIndexes = Array.from({ length: 80 }, () => {
+      project.run(1);
+      return findLastGoodIndexes(project.ledger!.window, 'web').get('checkout');
+    });
+    expect(restoreIndexes).toContain(untried - 1);
+    expect(restoreIndexes).not.toContain(undo - 1);
+    expect(restoreIndexes.at(-1)).toBeUndefined();
+  });
+
   it('recovers without an instance that has crashed, and was then removed', () => {
     const bad = publish(5);
     const { agent, service } = instances[0];
