@@ -49,3 +49,15 @@ describe('a cold start', () => {
     expect(project.transitions).toMatchObject([{ failure: { suspects: [bad] } }]);
   });
 });
+
+it('finds an outage after a change that was published while the instances moved from a failed node', () => {
+  const project = new WatchedProject();
+  project.processes.length = 0;
+  project.hasGap = true;
+  const bad = project.publishWithErrors(1, 5);
+  project.start('a');
+  project.run(20);
+  project.hasGap = false;
+  project.run(40);
+  expect(project.healthOf(bad)?.state).toBe('worse');
+});

@@ -159,10 +159,11 @@ const openLedger = (window: HealthWindow): WindowLedger => ({
 
 /**
  * Returns whether the process followed the configs at the time of the change, or in the minutes before it. Its app can be
- * between two starts then, and the change can crash every instance before the window opens.
+ * between two starts then, and the change can crash every instance before the window opens. During a gap, a process
+ * that looks newer than the change may only have moved here from a failed node.
  */
-const hasFollowed = (process: WatchedProcess, { at, keys }: NotedChange): boolean =>
-  process.startedAt <= at + clockToleranceMs && followsAny(process, keys);
+const hasFollowed = (process: WatchedProcess, { at, keys }: NotedChange, { hasGap }: WindowEvidence): boolean =>
+  (hasGap || process.startedAt <= at + clockToleranceMs) && followsAny(process, keys);
 
 /**
  * A window that a restart opens has no first change. It gets one without keys, dated just before the restart, because
@@ -181,7 +182,7 @@ function openIfFollowed({ window: previous, changes, appliedIndex, evidence }: S
   const followed = changes
     .filter(({ index }) => !previous || index > previous.lastChange.index)
     .filter(({ at }) => now - at <= maxOpeningDelayMs)
-    .filter((change) => processes.some((process) => hasFollowed(process, change)));
+    .filter((change) => processes.some((process) => hasFollowed(process, change, evidence)));
   const first = followed[0] ?? placeholderFor(restarts, appliedIndex);
   if (!first) return withoutWrites(undefined);
   const empty: HealthWindow = {
