@@ -1,4 +1,5 @@
 import { CommandLine, like } from '../../support/cli/command-line';
+import { eventually } from '../../support/common/eventually';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { unique, type World } from '../../support/node/world';
 
@@ -12,8 +13,11 @@ beforeAll(async () => {
 afterAll(() => shell.remove());
 
 it('cluster remove shows the cluster and asks before it sends the request', async () => {
-  const status = await shell.cg('cluster', 'status', '-o', 'json');
-  expect(status.code).toBe(0);
+  // Other tests share the node, and can make it report a problem for a moment.
+  const status = await eventually('the cluster is healthy', async (seen) => {
+    const result = seen(await shell.cg('cluster', 'status', '-o', 'json'));
+    return result.code === 0 && result;
+  });
   const { nodeId } = JSON.parse(status.out).cluster;
   const question = like(/leader +healthy[^]*Add --yes/);
   expect(await shell.cg('cluster', 'remove', nodeId)).toMatchObject({ code: 2, err: question });
