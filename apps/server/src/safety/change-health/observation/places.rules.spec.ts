@@ -15,9 +15,9 @@ const aFleet = (count: number, appCount: number, fields: Partial<Applicant> = {}
 const select = (streams: readonly Applicant[], firstRestarts: readonly string[] = []): readonly Applicant[] =>
   selectReporters(streams, { windowStartedAt, firstRestarts: new Set(firstRestarts) }, placeLimitsOf(1, 0));
 
-it('divides the places among the nodes, after those of rollouts', () => {
+it('divides the places among the nodes, after those of rollouts, but lets each node watch a whole small app', () => {
   expect(placeLimitsOf(1, 0)).toEqual({ perApp: 20, perWindow: 200, total: 2_000 });
-  expect(placeLimitsOf(3, 500)).toEqual({ perApp: 6, perWindow: 66, total: 500 });
+  expect(placeLimitsOf(3, 500)).toEqual({ perApp: 20, perWindow: 66, total: 500 });
   expect(placeLimitsOf(1, 3_000).total).toBe(200);
 });
 

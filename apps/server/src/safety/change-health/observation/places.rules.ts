@@ -49,7 +49,8 @@ export interface Circumstances {
 export function placeLimitsOf(nodeCount: number, rolloutReporters: number): PlaceLimits {
   const shareOf = (places: number): number => Math.max(1, Math.floor(places / nodeCount));
   return {
-    perApp: shareOf(maxInstancesPerApp),
+    // All instances of an app can be connected to one node, and a share would then leave some of a small app unwatched.
+    perApp: maxInstancesPerApp,
     perWindow: shareOf(maxPlacesPerWindow),
     total: shareOf(Math.max(maxPlacesPerWindow, maxPlaces - rolloutReporters)),
   };
