@@ -18,6 +18,8 @@ export class Scene {
     readonly user: ConsoleUser,
     readonly colleague: Session,
     readonly project: TestProject,
+    /** Waits until the page has no running request. */
+    private readonly settle: () => Promise<unknown>,
   ) {
     this.page = user.page;
     this.dialog = this.page.getByRole('dialog').last();
@@ -44,7 +46,12 @@ export class Scene {
   /** Opens a screen, and presses the buttons one after another. */
   async open(path: string, ...buttons: readonly (string | RegExp)[]): Promise<void> {
     await this.user.navigate(path);
-    for (const name of buttons) await this.button(name).click();
+    for (const name of buttons) {
+      await this.button(name).waitFor();
+      // A response can move the button between the press and the release, which loses the click.
+      await this.settle();
+      await this.button(name).click();
+    }
   }
 
   async type(label: string, text = 'mine'): Promise<TypedInput> {

@@ -52,7 +52,7 @@ describeConsole('a form whose record changes elsewhere', () => {
     });
 
   async function openForm({ open }: StaleForm): Promise<{ scene: Scene; form: OpenForm }> {
-    const scene = new Scene(world, user, colleague, await world.aProject());
+    const scene = new Scene(world, user, colleague, await world.aProject(), settle);
     await world.aConfig(scene.project, schema, 'app', { port: 1, host: scene.host });
     await scene.setPort(2);
     await scene.call('put', scene.secretPath, { value: 'first' });
