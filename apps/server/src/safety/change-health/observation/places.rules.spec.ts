@@ -15,10 +15,15 @@ const aFleet = (count: number, appCount: number, fields: Partial<Applicant> = {}
 const select = (streams: readonly Applicant[], firstRestarts: readonly string[] = []): readonly Applicant[] =>
   selectReporters(streams, { windowStartedAt, firstRestarts: new Set(firstRestarts) }, placeLimitsOf(1, 0));
 
-it('divides the places among the nodes, after those of rollouts, but lets each node watch a whole small app', () => {
-  expect(placeLimitsOf(1, 0)).toEqual({ perApp: 20, perWindow: 200, total: 2_000 });
-  expect(placeLimitsOf(3, 500)).toEqual({ perApp: 20, perWindow: 66, total: 500 });
+it('divides the places among the nodes, after those of rollouts', () => {
+  expect(placeLimitsOf(1, 0)).toEqual({ perWindow: 200, total: 2_000 });
+  expect(placeLimitsOf(3, 500)).toEqual({ perWindow: 66, total: 500 });
   expect(placeLimitsOf(1, 3_000).total).toBe(200);
+});
+
+it('watches all instances of a small app that are connected to one of three nodes', () => {
+  const circumstances = { windowStartedAt, firstRestarts: new Set<string>() };
+  expect(selectReporters(aFleet(20, 1), circumstances, placeLimitsOf(3, 0))).toHaveLength(20);
 });
 
 it('shares a full window equally among apps', () => {

@@ -10,14 +10,13 @@ import { interleave } from '../../../common/interleave';
 import { instanceKeyOf } from '../../instances/instance';
 import type { Follower } from '../../instances/process-registry';
 
+/** Applies to each node in full, because all instances of an app can be connected to one. */
 const maxInstancesPerApp = 20;
 const maxPlacesPerWindow = 200;
 const maxPlaces = 2_000;
 
-/** The limits of one node. */
+/** The limits of one node, in processes. */
 export interface PlaceLimits {
-  /** Counts instances. The other limits count processes. */
-  readonly perApp: number;
   readonly perWindow: number;
   readonly total: number;
 }
@@ -49,8 +48,6 @@ export interface Circumstances {
 export function placeLimitsOf(nodeCount: number, rolloutReporters: number): PlaceLimits {
   const shareOf = (places: number): number => Math.max(1, Math.floor(places / nodeCount));
   return {
-    // All instances of an app can be connected to one node, and a share would then leave some of a small app unwatched.
-    perApp: maxInstancesPerApp,
     perWindow: shareOf(maxPlacesPerWindow),
     total: shareOf(Math.max(maxPlacesPerWindow, maxPlaces - rolloutReporters)),
   };
@@ -66,7 +63,7 @@ export function selectReporters<Stream extends Applicant>(
   limits: PlaceLimits,
 ): readonly Stream[] {
   const byApp = groupBy(orderByPriority(streams, circumstances), ({ follower }) => follower.app);
-  const selectedByApp = Array.from(byApp.values(), (own) => selectInApp(own, limits.perApp));
+  const selectedByApp = Array.from(byApp.values(), selectInApp);
   const byApiKey = groupBy(interleave(selectedByApp), ({ grant }) => grant.name);
   return interleave(byApiKey.values()).slice(0, limits.perWindow);
 }
@@ -101,9 +98,9 @@ function orderByPriority<Stream extends Applicant>(
 /**
  * Spreads an app's places over its groups, such as zones, and its API keys. All workers of a selected instance report.
  */
-function selectInApp<Stream extends Applicant>(streams: readonly Stream[], maxInstances: number): readonly Stream[] {
+function selectInApp<Stream extends Applicant>(streams: readonly Stream[]): readonly Stream[] {
   const instances = [...groupBy(streams, ({ follower }) => follower.instance).values()];
   const acrossGroups = interleave(groupBy(instances, ([{ follower }]) => follower.group).values());
   const acrossApiKeys = interleave(groupBy(acrossGroups, ([{ grant }]) => grant.name).values());
-  return interleave(acrossApiKeys.slice(0, maxInstances));
+  return interleave(acrossApiKeys.slice(0, maxInstancesPerApp));
 }
