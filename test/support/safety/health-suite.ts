@@ -29,6 +29,8 @@ export class HealthSuite {
     beforeEach(async () => {
       this.fixture = await WatchFixture.forWorld(this.world);
       await this.fixture.create('menu');
+      // The leader forgets the creation only if it looks before an instance connects. Otherwise it would be a suspect.
+      await this.#judge();
       skipSeconds(60);
     });
     afterEach(async () => {
