@@ -40,16 +40,21 @@ async function startAgent(commandFor: (port: number) => readonly string[]) {
   const isCounted = async (): Promise<boolean> => {
     const preview = world.asAdmin('post', `/v1/projects/${fixture.project.id}/rollout-previews`);
     const { body } = await preview.send({ keys: ['env'], unstaged: true }).expect(200);
-    // The counter appears before the service listens, and an instance takes part only once it has been healthy.
-    return body.countsWork === true && body.instanceCount === 1;
+    return body.countsWork === true;
   };
-  return { shell, port, agent, isCounted };
+  const hasBeenHealthy = async (): Promise<boolean> => {
+    const { body } = await world.asAdmin('get', fixture.path('instances')).expect(200);
+    return body.items[0]?.appliedIndex > 0;
+  };
+  return { shell, port, agent, isCounted, hasBeenHealthy };
 }
 
 async function expectHalt(commandFor: (port: number) => readonly string[]): Promise<void> {
-  const { shell, port, agent, isCounted } = await startAgent(commandFor);
+  const { shell, port, agent, isCounted, hasBeenHealthy } = await startAgent(commandFor);
   await agent.waitForOutput('Counting the requests of the service.');
-  await eventually('the service can take part, and its requests are counted', isCounted);
+  // The counter appears before the service listens, and an instance can take part only once it has been healthy.
+  await eventually('the service has been healthy', hasBeenHealthy);
+  await eventually('its requests are counted', isCounted);
   let hasEnded = false;
   const rollout = shell.cg('set', 'env#/MODE', 'broken', '--stages', '100%/60s').finally(() => (hasEnded = true));
   while (!hasEnded) await Promise.all([requestPath(port, '/work'), wait(20)]);
