@@ -185,6 +185,8 @@ describe('an outage', () => {
     'causes a warning in its second minute while the node is %s',
     async (mode) => {
       await sdk.connect();
+      // If the client handled the first heartbeat after the clock had advanced, the outage would begin only then.
+      await caughtUp(node);
       node.mode = mode;
       const elapsedMs = await measureTimeUntilWarning();
       expect(elapsedMs).toBeGreaterThanOrEqual(60_000);
