@@ -115,6 +115,7 @@ it('preserves the exact notation of any value in changeset, promotion and import
     expect(promoted.text).toContain(`"content":${canonical}`);
     await world
       .asAdmin('put', stagingUrl)
+      .query(acceptingRisks)
       .send({ expectedVersion: 1, content: `not ${key}` })
       .expect(200);
     expect((await world.asAdmin('get', `${stagingUrl}/overrides`).expect(200)).text).toContain(
