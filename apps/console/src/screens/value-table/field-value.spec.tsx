@@ -7,30 +7,32 @@ import { Subject, useSubject } from '../../api/subject';
 import { deleteDraft, draftOf } from '../../editing/document/drafts';
 import { Notices } from '../../ui/notices';
 import { FieldValue, waitForEdits } from './field-value';
+import type { DraftValue } from './use-row-drafts';
 
 const config = { projectId: 'shop', key: 'app' };
 const published = new Subject<{ readonly version: number; readonly preview: string } | undefined>(undefined);
 
-function Cell() {
+function Cell({ edited }: { readonly edited: DraftValue | undefined }) {
   const current = useSubject(published);
   const props = {
     row: { key: 'app', cells: [current] },
     column: { id: 'shop', environment: null, canEdit: true },
     position: 0,
     field: { pointer: '/timeout', values: [{ kind: 'number', ...current }] },
+    edited,
   } as unknown as ComponentProps<typeof FieldValue>;
   return current && <FieldValue {...props} />;
 }
 
 /** Opens the input at version 1, and types. */
-async function edit(text: string) {
+async function edit(text: string, edited?: DraftValue) {
   mockApi({
     'GET /v1/projects/shop/configs/app/revisions/1': { content: { timeout: 5 } },
     'GET /v1/projects/shop/configs/app/revisions/2': { content: { timeout: 60 } },
   });
   deleteDraft(config);
   published.set({ version: 1, preview: '5' });
-  const { user } = renderPage([<Cell key="cell" />, <Notices key="notices" />]);
+  const { user } = renderPage([<Cell key="cell" edited={edited} />, <Notices key="notices" />]);
   await user.click(screen.getByRole('button'));
   if (text) await user.keyboard(text);
   return user;
@@ -49,6 +51,13 @@ it.each([
   await user.click(document.body);
   await waitForEdits();
   expect(draftOf(config)).toEqual(draft);
+});
+
+it('saves a number in place of an incomplete one that the editor has left in the draft', async () => {
+  const base = { version: 1, kind: 'number', preview: '5' };
+  await edit('7{Enter}', { kind: 'string', preview: '1,5', text: '{"timeout":"1,5"}', base } as DraftValue);
+  await waitForEdits();
+  expect(JSON.parse(draftOf(config)!.text)).toEqual({ timeout: 7 });
 });
 
 it('saves valid text if another user deletes the field', async () => {

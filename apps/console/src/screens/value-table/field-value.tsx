@@ -67,7 +67,7 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
     ? revealBidiControls(`${kind === 'text' ? `line ${difference.line}: ` : ''}${difference.text}`)
     : displayTextOf(value);
   const valueProps = { className: 'cell-value', 'data-kind': kind, title: revealBidiControls(preview) };
-  const inputKind = kind === 'unset' ? inheritedKindOf(field) : kind;
+  const inputKind = inputKindOf(kind, field, edited);
   if (isTruncated || inputKind === 'text' || inputKind === 'secret')
     return (
       <Link to="/projects/$projectId/configs/$key" params={config} {...valueProps} data-excerpt={difference && true}>
@@ -154,6 +154,12 @@ export function DraftError({ row: { key }, column, field, text }: Omit<FieldValu
       </small>
     )
   );
+}
+
+function inputKindOf(kind: ValueSummary['kind'], field: ValueField, edited?: DraftValue): ValueSummary['kind'] {
+  if (kind === 'unset') return inheritedKindOf(field);
+  // The editor's form stores an incomplete number in the draft as a string.
+  return kind === 'string' && edited?.base.kind === 'number' ? 'number' : kind;
 }
 
 /** A new value gets the type that the field has in other environments. It is a secret if it is one in any of them. */
