@@ -3,6 +3,7 @@ import { screen, waitFor } from '@testing-library/react';
 import type { ComponentProps } from 'react';
 import { flushSync } from 'react-dom';
 import { mockApi, renderPage } from '../../../test/render-page';
+import { queryClient } from '../../api/queries';
 import { Subject, useSubject } from '../../api/subject';
 import { deleteDraft, draftOf } from '../../editing/document/drafts';
 import { Notices } from '../../ui/notices';
@@ -30,6 +31,8 @@ async function edit(text: string, edited?: DraftValue) {
     'GET /v1/projects/shop/configs/app/revisions/1': { content: { timeout: 5 } },
     'GET /v1/projects/shop/configs/app/revisions/2': { content: { timeout: 60 } },
   });
+  // Another file of the group may have cached these revisions.
+  queryClient.clear();
   deleteDraft(config);
   published.set({ version: 1, preview: '5' });
   const { user } = renderPage([<Cell key="cell" edited={edited} />, <Notices key="notices" />]);
