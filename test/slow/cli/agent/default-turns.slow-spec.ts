@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { CommandLine } from '../../../support/cli/command-line';
 import { killProcessesIn, Supervisor } from '../../../support/cli/supervision';
 import { eventually } from '../../../support/common/eventually';
@@ -25,6 +26,9 @@ it('with only --restart, a change that breaks the start reaches one of four inst
     Supervisor.start(shell, ['agent', '--keys', 'env', '--restart', '--', 'sh', '-c', program]);
   const agents = Array.from({ length: 4 }, startAgent);
   for (const agent of agents) await agent.waitForOutput('first');
+  // The agents share their default name, and the node dates a start too late by the delay of its report. An agent that
+  // started just before the first turn would therefore count as the holder's replacement, and inherit the turn.
+  await wait(5_000);
 
   await fixture.update('env', { VALUE: 'broken' });
   expect(await Promise.race(agents.map(({ exited }) => exited))).toBe(7);
